@@ -1,6 +1,7 @@
 """Implements `ringcast cluster`, which starts and stops a small standalone Spark cluster on this machine for tests.
 
-A folder holds the cluster's state: the address of the master, the process ids and the logs.
+A folder holds the cluster's state: the address of the master, the process ids, the logs, and the secret for programs that
+start their own Spark session.
 """
 
 import json
@@ -9,6 +10,7 @@ import signal
 import socket
 import subprocess
 import sys
+import tempfile
 import time
 from argparse import ArgumentParser, Namespace
 from contextlib import suppress
@@ -21,12 +23,15 @@ import psutil
 from engine.compiled.location import home
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
+from engine.documents.private_files import make_private, private_folder
+from spark_batch.spark import access
 from spark_batch.spark.java import java_home, java_options, locale_variables, spark_home
 
 HOST = "127.0.0.1"
 START_TIMEOUT_S = 60.0
 STOP_TIMEOUT_S = 10.0
-MASTER, WORKER = "org.apache.spark.deploy.master.Master", "org.apache.spark.deploy.worker.Worker"
+MASTER, WORKER = access.MASTER_CLASS, "org.apache.spark.deploy.worker.Worker"
+SECRET_FILE = "cluster-secret.conf"
 
 
 def add_options(parser: ArgumentParser) -> None:
@@ -60,6 +65,8 @@ def run(args: Namespace) -> int:
         ):
             if not least <= value <= most:
                 raise ScenarioError(name, value, f"{least} to {most:,}", "out of range")
+        if not args.dir:
+            private_folder(cluster.folder)
         sys.stdout.write(f"{cluster.start(args.workers, args.cores, args.memory, args.port)}\n")
     elif args.action == "script":
         sys.stdout.write(f"{Path(__file__).resolve().parents[1] / 'ringcast_sweep.py'}\n")
@@ -98,10 +105,15 @@ class Cluster:
         return state
 
     def _write_state(self, master: str, processes: dict[str, int]) -> None:
-        """Store the master's address and the process ids in cluster.json, atomically."""
-        temporary = self.folder / f".cluster.json.{os.getpid()}"
-        temporary.write_text(json.dumps({"master": master, "processes": processes}), "utf-8")
-        temporary.replace(self.folder / "cluster.json")
+        """Store the master's address and the process ids in cluster.json."""
+        self._write("cluster.json", json.dumps({"master": master, "processes": processes}))
+
+    def _write(self, name: str, text: str) -> None:
+        """Write a file that only this user can read, atomically."""
+        handle, temporary = tempfile.mkstemp(prefix=f".{name}.", dir=self.folder)
+        with os.fdopen(handle, "w", encoding="utf-8") as file:
+            file.write(text)
+        os.replace(temporary, self.folder / name)
 
     @property
     def master(self) -> str | None:
@@ -122,11 +134,13 @@ class Cluster:
             raise ScenarioError(
                 "cluster", self.master, "one at a time: `cluster stop` first", "a cluster is already running"
             )
-        self.folder.mkdir(parents=True, exist_ok=True)
+        self.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        secret = access.new_secret()
+        self._write(SECRET_FILE, "".join(f"{x} {y}\n" for x, y in access.client_settings(secret).items()))
         port, ui_port = port or _free_port(), _free_port()
         address, pids = f"spark://{HOST}:{port}", dict[str, int]()
         port_options = ("--port", str(port), "--webui-port", str(ui_port))
-        pids["master"] = self._launch("master", MASTER, "--host", HOST, *port_options)
+        pids["master"] = self._launch("master", secret, MASTER, "--host", HOST, *port_options)
         self._write_state(address, pids)
         # The state is saved after each launch, so that `stop` finds every process even after an interruption.
         for k in range(workers):
@@ -134,7 +148,7 @@ class Cluster:
             resource_options = ("--cores", str(cores), "--memory", memory)
             location_options = ("--webui-port", str(_free_port()), "--work-dir", str(self.folder / name))
             pids[name] = self._launch(
-                name, WORKER, "--host", _worker_host(k), *resource_options, *location_options, address
+                name, secret, WORKER, "--host", _worker_host(k), *resource_options, *location_options, address
             )
             self._write_state(address, pids)
         try:
@@ -144,19 +158,23 @@ class Cluster:
             raise
         return address
 
-    def _launch(self, name: str, java_class: str, *arguments: str) -> int:
+    def _launch(self, name: str, secret: str, java_class: str, *arguments: str) -> int:
         """Start a Spark master or worker that logs to `name`.log, and return its process id."""
+        options = [os.environ.get("SPARK_DAEMON_JAVA_OPTS", ""), java_options()]
+        options += [f"-D{setting}={value}" for setting, value in access.CLUSTER_SETTINGS.items()]
         # SPARK_HOME is left out, because it may name another Spark than the installed package.
         env = {key: value for key, value in os.environ.items() if key != "SPARK_HOME"} | {
             **locale_variables(),
+            access.SECRET_VARIABLE: secret,
             "JAVA_HOME": str(java_home()),
             "PYSPARK_PYTHON": sys.executable,
-            "SPARK_DAEMON_JAVA_OPTS": f"{os.environ.get('SPARK_DAEMON_JAVA_OPTS', '')} {java_options()}".strip(),
+            "SPARK_DAEMON_JAVA_OPTS": " ".join(options).strip(),
             "SPARK_DAEMON_MEMORY": "512m",
             "SPARK_LOCAL_IP": HOST,
             "SPARK_MASTER_HOST": HOST,
         }
         with (self.folder / f"{name}.log").open("ab") as log:
+            make_private(Path(log.name))
             child = subprocess.Popen(
                 [spark_home() / "bin" / "spark-class", java_class, *arguments],
                 env=env,
@@ -165,6 +183,7 @@ class Cluster:
                 stdout=log,
                 stderr=subprocess.STDOUT,
                 start_new_session=True,
+                umask=0o077,  # the workers store the code and the output of jobs
             )
         self._children.append(child)
         return child.pid
@@ -198,7 +217,8 @@ class Cluster:
         self._signal_all(kill=True)
         for child in self._children:
             child.wait()
-        (self.folder / "cluster.json").unlink(missing_ok=True)
+        for name in ("cluster.json", SECRET_FILE):
+            (self.folder / name).unlink(missing_ok=True)
         return signalled
 
     def _signal_all(self, kill: bool) -> int:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from engine.core.errors import ScenarioError
+from spark_batch.spark.access import protect
 from spark_batch.spark.errors import without_tokens
 from spark_batch.spark.java import java_home, java_options, locale_variables
 from spark_batch.spark.masters import is_local, is_on_this_machine
@@ -49,6 +50,8 @@ JAVA_START_SETTINGS = (
     "spark.jars",
 )
 """The prefixes of the settings that take effect only when Java starts."""
+CONNECT_SWITCHES = ("SPARK_API_MODE", "SPARK_REMOTE", "SPARK_CONNECT_MODE_ENABLED")
+"""The variables that make PySpark use Spark Connect."""
 
 
 def submitted_master() -> str | None:
@@ -56,7 +59,10 @@ def submitted_master() -> str | None:
     # spark-submit sets this variable for the Python process that it starts.
     if "PYSPARK_GATEWAY_PORT" not in os.environ:
         return None
-    return os.environ.get("SPARK_REMOTE") or str(_java_conf().get("spark.master"))
+    if remote := os.environ.get("SPARK_REMOTE"):
+        return remote
+    conf = _java_conf()
+    return str(conf.get("spark.remote") or conf.get("spark.master"))
 
 
 def set_environment(master: str) -> None:
@@ -71,6 +77,8 @@ def set_environment(master: str) -> None:
 
 def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Start a new Java process with Spark, and return its session."""
+    for name in CONNECT_SWITCHES:  # the master decides, and this process is ours
+        os.environ.pop(name, None)
     # A local master does not retry failed tasks, unless its URL has the form local[THREADS,ATTEMPTS].
     if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
         slots = master.removeprefix("local").strip("[]") or "1"
@@ -109,8 +117,6 @@ def _start(
     `settings` override the configuration that Java was given. `defaults`, and `python` as the workers' interpreter, apply
     only where nothing is configured.
     """
-    from pyspark.sql import SparkSession
-
     conf = _java_conf(settings)
     for name, value in {**DEFAULTS, **(YARN_DEFAULTS if master == "yarn" else {}), **defaults}.items():
         conf.setIfMissing(name, value)
@@ -118,7 +124,30 @@ def _start(
     os.environ["PYSPARK_PYTHON"] = (
         conf.get("spark.pyspark.python") or os.environ.get("PYSPARK_PYTHON") or python
     )
-    return SparkSession.builder.config(conf=conf).getOrCreate()
+    return create(conf, master)
+
+
+def create(conf: Any, master: str) -> SparkSession:
+    """Create a session with this SparkConf in the running Java. PySpark decides whether it uses Spark Connect.
+
+    Raises: ScenarioError if the settings ask for a Connect server that this Java cannot start.
+    """
+    from pyspark.sql import SparkSession
+
+    protect(conf, master)
+    options = dict(conf.getAll())
+    # A remote such as `local[2]` names the master of a new Connect server. PySpark refuses a second name.
+    if "spark.remote" in options or "SPARK_REMOTE" in os.environ:
+        options.pop("spark.master", None)
+    try:
+        return SparkSession.builder.config(map=options).getOrCreate()
+    except Exception as error:
+        if "ClassNotFoundException: org.apache.spark.sql.connect.SparkConnectPlugin" not in str(error):
+            raise
+        name = "spark.remote" if "spark.remote" in options else "spark.api.mode"
+        allowed = "the sc:// address of a running server, or SPARK_API_MODE=connect in place of this setting"
+        problem = "with this setting, Spark starts Java without the classes of a Connect server"
+        raise ScenarioError(name, options.get(name), allowed, problem) from None
 
 
 def _java_conf(settings: Mapping[str, str] | None = None) -> Any:

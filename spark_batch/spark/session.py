@@ -79,8 +79,8 @@ class Session:
         self, spark: SparkSession, master: str, *, borrowed: bool = False, submitted: bool = False
     ) -> None:
         self.spark, self.master = spark, without_tokens(master)
-        self.connect = master.startswith("sc://")
-        self.local = is_local(master) and not borrowed and not submitted
+        self.connect = _is_connect(spark)
+        self.local = is_local(master) and not (borrowed or submitted or self.connect)
         self.configurable = not borrowed
         self._slots, self._counted_at = 0, -math.inf
 
@@ -205,6 +205,14 @@ class Session:
 
         thread: threading.Thread = InheritableThread(target=work, name=name, daemon=True)
         return thread
+
+    def activate(self) -> None:
+        """Make this the active session of the calling thread. Spark does that only for the thread that starts it."""
+        spark: Any = self.spark
+        if self.connect:
+            spark._set_default_and_active_session(spark)
+        else:
+            spark._jvm.SparkSession.setActiveSession(spark._jsparkSession)
 
     @property
     def is_stopped(self) -> bool:

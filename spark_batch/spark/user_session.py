@@ -24,16 +24,19 @@ if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
 LOOPBACK = ("127.0.0.1", "localhost", "::1")
+CONNECT_STATE = ("SPARK_CONNECT_MODE_ENABLED", "SPARK_CONNECT_AUTHENTICATE_TOKEN", "SPARK_LOCAL_REMOTE")
+"""The variables that PySpark sets for a Connect session, which needs them as long as it runs."""
 
 
 def start_for_user() -> Session:
     """Start a session on the master that the user has configured for Spark, or else locally. Raises: ScenarioError"""
-    if (remote := os.environ.get("SPARK_REMOTE", "")).startswith("sc://"):
-        session = connect(remote)  # PySpark sets a variable that the session needs, so nothing is restored
-    else:
-        with _environment_restored():
-            session = connect(launch.submitted_master() or _start_java(), _start=_create)
+    with _environment_restored():
+        master = os.environ.get("SPARK_REMOTE", "")
+        if not master.startswith("sc://"):
+            master = launch.submitted_master() or _start_java()
+        session = connect(master, _start=launch.start_connect if master.startswith("sc://") else _create)
     session.configurable = False
+    session.activate()
     return session
 
 
@@ -54,7 +57,7 @@ def _environment_restored() -> Iterator[None]:
     try:
         yield
     finally:
-        for name in os.environ.keys() - saved.keys():
+        for name in os.environ.keys() - {*saved, *CONNECT_STATE}:
             del os.environ[name]
         os.environ.update(saved)
 
@@ -65,14 +68,22 @@ def _start_java() -> str:
     from pyspark.errors import PySparkException
 
     must_find_address = SparkContext._gateway is None and "SPARK_LOCAL_IP" not in os.environ
+    # Ringcast starts the installed PySpark instead of the Spark in SPARK_HOME, but with the settings of that Spark.
+    if os.environ.get("SPARK_HOME") and not os.environ.get("SPARK_CONF_DIR"):
+        os.environ["SPARK_CONF_DIR"] = str(Path(os.environ["SPARK_HOME"], "conf"))
     launch.set_environment(DEFAULT_MASTER)
     os.environ["SPARK_SUBMIT_OPTS"] = f"{_java_options()} {os.environ.get('SPARK_SUBMIT_OPTS', '')}"
     os.environ.pop("MASTER", None)  # Spark's launcher would read it, but scripts set it for other purposes
+    remote = os.environ.pop("SPARK_REMOTE", "")  # with it, the launcher would leave out the Connect server
     try:
         SparkContext._ensure_initialized()
     except PySparkException as error:
         allowed = "valid settings in PYSPARK_SUBMIT_ARGS and spark-defaults.conf"
         raise ScenarioError("master", DEFAULT_MASTER, allowed, f"Spark did not start: {error}") from None
+    if remote:
+        os.environ["SPARK_REMOTE"] = remote
+    if remote := remote or SparkConf().get("spark.remote", ""):
+        return remote
     master = SparkConf().get("spark.master", DEFAULT_MASTER)
     if not _answers(master):
         return DEFAULT_MASTER
@@ -98,7 +109,8 @@ def _stop_java() -> None:
 def _java_options() -> str:
     """Return options that make Java start quietly and sooner. Spark puts the user's options and settings after them."""
     options = ["-Dspark.ui.showConsoleProgress=false"]  # a sweep has its own progress bar
-    if not any(Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf").glob("log4j2*")):
+    log_configs = Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf").glob("log4j2*")
+    if all(file.suffix == ".template" for file in log_configs):  # every Spark comes with a template
         log_config = Path(__file__).absolute().with_name("log4j2.properties")
         options.append(f"-Dlog4j2.configurationFile={log_config.as_uri()}")
     if class_archive().exists():
@@ -109,7 +121,6 @@ def _java_options() -> str:
 def _create(master: str, settings: Mapping[str, str]) -> SparkSession:
     """Create the session in the running Java."""
     from pyspark import SparkConf, SparkContext
-    from pyspark.sql import SparkSession
 
     assert SparkContext._jvm is not None
     conf, address = (
@@ -140,4 +151,4 @@ def _create(master: str, settings: Mapping[str, str]) -> SparkSession:
     os.environ["PYSPARK_PYTHON"] = (
         conf.get("spark.pyspark.python") or python
     )  # PySpark reads only the variable
-    return SparkSession.builder.config(conf=conf).getOrCreate()
+    return launch.create(conf, master)

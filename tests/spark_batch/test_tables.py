@@ -131,6 +131,17 @@ def test_spark_gives_the_tables_of_the_sweeps_rows_and_fails_an_action_only_for_
 
 
 @pytest.mark.slow
+def test_the_renaming_in_the_manual_lets_describe_and_dropna_read_an_axis_with_a_dot(session):
+    (renaming,) = re.findall(r"`(df\.toDF.*?)`", (ROOT / "docs/spark.md").read_text("utf-8"))
+    base = {"topology": {"kind": "line", "n": 2}, "protocol": "flooding", "duration_s": 1}
+    axes = [{"path": "radio.loss", "values": [0.1, 0.3]}]
+    table = ringcast.sweep_nodes(base=base, axes=axes, repetitions=1, spark=session.spark, partitions=1)
+    renamed = eval(renaming, {"df": table.select("node", "`radio.loss`")})  # noqa: S307
+    described = {row.summary: row.radio_loss for row in renamed.dropna().describe().collect()}
+    assert (described["count"], described["min"], described["max"]) == ("4", "0.1", "0.3")
+
+
+@pytest.mark.slow
 def test_the_queries_in_the_manual_print_their_documented_output(session, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("MPLBACKEND", "agg")

@@ -9,6 +9,7 @@ import time
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
+from urllib.request import urlopen
 
 import psutil
 import pytest
@@ -16,9 +17,10 @@ from pyspark import cloudpickle
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
-from spark_batch.commands.cluster import Cluster
+from spark_batch.commands.cluster import SECRET_FILE, Cluster
 from spark_batch.executor import shipping, tasks
 from tests.spark_batch.gate import Gate
+from tests.spark_batch.spark.ports import demands_secret
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
 
 pytestmark = pytest.mark.slow
@@ -115,6 +117,7 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
     with errors.open("w") as log, subprocess.Popen(words, env=os.environ | env, stderr=log) as process:
         try:
             until(lambda: list(out.chunks()))
+            _check_privacy(cluster, process.pid, driver)
             before = len(_twins(driver))
             until(a_twin_has_won)
             written = {number: out.chunk(number).stat().st_mtime_ns for number in out.chunks()}
@@ -135,6 +138,31 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
     assert not list(out.path.rglob(".*"))
     assert out.done
     check_summary(out, plain_loop(of))
+
+
+def _check_privacy(cluster: Cluster, driver_pid: int, driver: Path) -> None:
+    """Check, while a sweep runs, that the master demands the secret, and that other users cannot read it anywhere."""
+    port, master = int(str(cluster.master).rpartition(":")[2]), psutil.Process(cluster.processes()["master"])
+    assert demands_secret(port)
+    # The only other port is that of the web UI, so there is no REST server.
+    (ui_port,) = {x.laddr.port for x in master.net_connections() if x.status == "LISTEN"} - {port}
+    pages = []
+    for path in ("", "json/", "environment/"):
+        with urlopen(f"http://127.0.0.1:{ui_port}/{path}") as page:
+            pages.append(page.read().decode())
+    assert "RUNNING" in pages[0]
+    assert "app/kill" not in pages[0]
+    command_lines = []
+    for parent in map(psutil.Process, (driver_pid, *cluster.processes().values())):
+        for process in (parent, *parent.children(recursive=True)):
+            with suppress(psutil.Error):
+                command_lines.append(" ".join(process.cmdline()))
+    assert any("CoarseGrainedExecutorBackend" in line for line in command_lines)
+    logs = [*cluster.folder.glob("*.log"), *cluster.folder.glob("worker*/*/*/stderr")]
+    secret = (cluster.folder / SECRET_FILE).read_text().split()[-1]
+    texts = [*pages, *command_lines, *(log.read_text() for log in (*logs, *driver.glob("app-*")))]
+    assert not [text for text in texts if secret in text]
+    assert not [file for file in (cluster.folder / SECRET_FILE, *logs) if file.stat().st_mode & 0o077]
 
 
 def _stop_python_workers(worker: int) -> list[psutil.Process]:

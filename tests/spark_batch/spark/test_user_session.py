@@ -5,10 +5,12 @@ import os
 import socket
 import subprocess
 import sys
+import zipfile
 
 import pytest
 
 from spark_batch.spark.java import java_home, spark_home
+from tests.spark_batch.spark.ports import demands_secret
 from tests.spark_batch.spark.test_site import running_site
 
 ENV = {name: x for name, x in os.environ.items() if not name.startswith(("SPARK", "PYSPARK", "PYTHONSAFE"))}
@@ -18,6 +20,10 @@ TABLE = """
 import ringcast
 table = ringcast.sweep_nodes(base={"topology": {"kind": "line", "n": 2}, "protocol": "flooding", "duration_s": 1})
 spark = table.sparkSession
+"""
+ACTIVE = """
+from pyspark.sql import SparkSession
+assert SparkSession.getActiveSession() is spark
 """
 REPORT = """
 import json, psutil
@@ -58,7 +64,17 @@ def tuning(report):
 
 @pytest.mark.slow
 def test_a_new_session_has_sparks_defaults_and_a_ui_that_listens_only_on_loopback(tmp_path):
-    report = started(tmp_path)
+    """It is also the active session, and has the settings in SPARK_HOME and the archives on PYTHONPATH."""
+    with zipfile.ZipFile(tmp_path / "deps.zip", "w") as archive:
+        archive.writestr("mine.py", "def double(x): return 2 * x")
+    (tmp_path / "conf").mkdir()
+    (tmp_path / "conf/log4j2.properties.template").touch()
+    path = os.pathsep.join(filter(None, [str(tmp_path / "deps.zip"), ENV.get("PYTHONPATH")]))
+    env = {"SPARK_HOME": str(tmp_path), "SPARK_CONF_DIR": "", "PYTHONPATH": path}
+    report = started(tmp_path, TABLE + ACTIVE + IMPORTS, "spark.app.name mine", **env)
+    assert report["conf"]["spark.app.name"] == "mine"
+    assert (report["conf"]["spark.authenticate"], report["conf"]["spark.ui.killEnabled"]) == ("true", "false")
+    assert "log4j2.configurationFile" in report["options"]
     assert tuning(report) == {}
     assert "-Xmx1g" in report["options"]
     assert "TieredStopAtLevel" not in report["options"]
@@ -71,6 +87,36 @@ def test_the_session_of_the_command_line_and_the_server_keeps_its_tuning(session
     names = ("spark.sql.shuffle.partitions", "spark.sql.adaptive.enabled", "spark.scheduler.mode")
     assert [session.spark.sparkContext.getConf().get(name) for name in names] == ["4", "false", "FAIR"]
     assert session.spark.sparkContext.uiWebUrl is None
+
+
+@pytest.mark.slow
+def test_the_ports_of_a_local_session_demand_a_secret(session):
+    context = session.spark.sparkContext
+    assert demands_secret(int(context.getConf().get("spark.driver.port")))
+    (block_manager,) = context._jsc.sc().statusTracker().getExecutorInfos()
+    assert demands_secret(block_manager.port())
+
+
+CONNECT = """
+assert type(spark).__module__ == "pyspark.sql.connect.session"
+assert table.count() == 2
+assert ringcast.sweep_nodes(base={"topology": {"kind": "line", "n": 2}, "protocol": "flooding"}).sparkSession is spark
+assert SparkSession._instantiatedSession.conf.get("spark.connect.authenticate.token") == spark.client.token
+spark = SparkSession._instantiatedSession  # the classic session of the Connect server
+"""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("switch", [{"SPARK_API_MODE": "connect"}, {"SPARK_REMOTE": "local[1]"}])
+def test_each_of_pysparks_switches_gives_a_connect_server_with_a_token_on_loopback(tmp_path, switch):
+    assert set(started(tmp_path, TABLE + ACTIVE + CONNECT, **switch)["addresses"]) <= LOOPBACK
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("name", "value"), [("spark.api.mode", "connect"), ("spark.remote", "local[1]")])
+def test_a_setting_with_which_spark_cannot_start_a_connect_server_is_named(tmp_path, name, value):
+    with pytest.raises(AssertionError, match=rf"ScenarioError: {name}: .*SPARK_API_MODE=connect"):
+        started(tmp_path, defaults=f"{name} {value}")
 
 
 MINE = {
