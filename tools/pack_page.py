@@ -37,6 +37,8 @@ LEFT_OUT = (
     "starlette/authentication", "starlette/config", "starlette/endpoints", "starlette/middleware/authentication",
     "starlette/middleware/cors", "starlette/middleware/gzip", "starlette/middleware/sessions", "starlette/middleware/wsgi",
     "starlette/schemas", "starlette/templating",
+    "charset_normalizer/cli/", "charset_normalizer/cd.cpython", "charset_normalizer/md.cpython", "dateutil/rrule",
+    "dateutil/tz/win", "dateutil/zoneinfo/", "tzdata",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 FOR_PLUGINS = ("ringcast/__init__", "ringcast/_packages", "ringcast/_roles", "ringcast/declare")
