@@ -39,5 +39,5 @@ class Places:
         # A leg without a duration is a jump. It has no speed, and the following leg starts at its destination.
         if leg.end_s > leg.begin_s:
             self._begin[i], self._start[:, i] = leg.begin_s, (leg.x, leg.y)
-            duration_s = leg.end_s - leg.begin_s
+            duration_s = max(leg.end_s - leg.begin_s, 1e-200)  # a shorter time could give an infinite speed
             self._speed[:, i] = (leg.to_x - leg.x) / duration_s, (leg.to_y - leg.y) / duration_s

@@ -237,6 +237,8 @@ def _random_pairs(n: int, p: float, draw: Stream) -> Pairs:
 
     Source: Batagelj, Brandes: Efficient generation of large random networks (2005).
     """
+    if p == 0.0:  # a tiny mean degree underflows
+        return ()
     if p >= 1.0:
         return tuple((i, j) for i in range(n) for j in range(i + 1, n))
     # Pairs have numbers in the order (0, 1), (0, 2), (1, 2), (0, 3) …: pair (w, v) is number v (v - 1) / 2 + w.

@@ -3,11 +3,14 @@
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.baseline import baseline_first
 from engine.sweeps.extension import sweep_to_claim
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.statistics import Pairs
+from tests.engine.support import document_of, play
 from tests.engine.sweeps.test_sweeps import BASE, sweep
 
 LOSS = {"path": "radio.loss"}
@@ -76,6 +79,28 @@ def test_a_repeated_value_at_the_end_of_a_long_list_is_named():
     with pytest.raises(ScenarioError, match="value given twice") as refusal:
         sweep(LOSS | {"values": [*range(5_000), 4_999.0]})
     assert refusal.value.value == "4999"
+
+
+def test_a_huge_duration_that_was_not_sampled_is_left_to_its_runs():
+    assert (
+        incomparable_points(
+            unchecked({"path": "duration_s", "values": [10**400]}, base=BASE | {"warmup_s": 0.5}), 1
+        )
+        == []
+    )
+
+
+def test_a_mean_degree_that_underflows_gives_no_links():
+    topology = {"kind": "gnp", "n": 5, "mean_degree": 5e-324, "allow_disconnected": True}
+    assert load_scenario(BASE | {"topology": topology}).network(drawn=False).links == ()
+
+
+def test_a_movement_in_almost_no_time_begins_at_its_first_position():
+    nodes = [{"id": "a", "x": 1, "y": 2}, {"id": "b", "x": 10, "y": 0}]
+    topology = {"kind": "explicit", "nodes": nodes, "unit": "m", "range_m": 20}
+    mobility = {"kind": "trace", "paths": {"a": [[0, 1, 2], [5e-324, 5, 5]]}}
+    run = play(document_of("flooding", topology, [], 1, mobility=mobility), until=0)
+    assert run.network.position(0) == (1, 2, 0)
 
 
 def compared(values, slices=1, metrics=("delivery_ratio", "transmissions"), **more):
