@@ -14,7 +14,7 @@ MAX_LINKS = 400_000
 MAX_EVENTS = 100_000
 MAX_STORM = 10_000
 """The expected number of faults in one fault storm."""
-MAX_STORMS = 1_000_000
+MAX_STORMS = 100_000
 """The expected number of faults in all fault storms of a run. Each takes time, even if it finds no target."""
 
 MAX_SEED = 2**63 - 1

@@ -18,9 +18,9 @@ LINE = {"kind": "line", "n": 3}
 LARGEST = {"t": 50, "do": "storm", "duration_s": 10, "link_flaps_per_s": 1000}
 
 
-def test_all_storms_together_may_have_a_million_faults():
-    assert len(load_scenario(document_of("flooding", LINE, [LARGEST] * 100, 60)).events) == 100
-    with pytest.raises(ScenarioError, match=r"events\[100\].*too many faults.*1,010,000"):
+def test_all_storms_together_may_have_100_000_faults():
+    assert len(load_scenario(document_of("flooding", LINE, [LARGEST] * 10, 60)).events) == 10
+    with pytest.raises(ScenarioError, match=r"events\[10\].*too many faults.*110,000"):
         load_scenario(document_of("flooding", LINE, [LARGEST] * 2000, 60))
 
 
