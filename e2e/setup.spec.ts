@@ -297,7 +297,7 @@ test('the panel is usable on a projector and on a phone @slow', async ({ page })
 
 test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  // Every request that simulates, including an estimate, is a POST.
+  // Every request that simulates, including an estimate, is a POST. Asking for automatic values simulates nothing.
   const posted: string[] = []
   page.on('request', (request) => request.method() === 'POST' && posted.push(request.url()))
   await openSweepPage(page)
@@ -325,7 +325,7 @@ test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   await expect(prepared).toContainText(/MFT-PubSub, Figs\. 2 to 5: of our \d+ verdicts/)
   await prepared.getByRole('button', { name: 'What does a larger network cost?' }).click()
   await expect(prepared).toContainText('tuned PSVR delivers')
-  expect(posted.filter((url) => url.includes('/api/sweeps'))).toEqual([])
+  expect(posted.filter((url) => /\/api\/sweeps(?!\/automatic$)/.test(url))).toEqual([])
   await prepared.getByRole('button', { name: 'Edit and run' }).click()
   await expect(page.getByRole('textbox', { name: 'Title of the sweep' })).toHaveValue(
     'All protocols on 64 nodes',
