@@ -14,6 +14,8 @@ from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.explicit import SIGNALS
 from engine.networks.formats.attributes import BY_ATTRIBUTE, Unused, link_advice
+from engine.networks.formats.defaults import networkx_defaults, with_defaults
+from engine.networks.formats.draft import OWN_UNIT
 from engine.networks.formats.edge_ratios import EdgeRatios
 from engine.networks.formats.radio_values import RadioValues
 from engine.run import views
@@ -61,16 +63,25 @@ def _radio_values(
 ) -> tuple[dict[str, dict[str, Any]], dict[str, Any]]:
     """Return the values of the nodes by id, and the topology's links and measurements. Remarks go to `notes`."""
     values, ratios, ids = RadioValues(), EdgeRatios(), {label: text_of(label) for label in graph}
+    of_nodes, of_edges = networkx_defaults(graph.graph)
+    ratios.zero_is_unreported = OWN_UNIT in graph.graph
     for label, data in graph.nodes(data=True):
-        values.node(ids[label], _plain(data), f"node {ids[label]}")
+        values.node(ids[label], with_defaults(_plain(data), of_nodes), f"node {ids[label]}")
     for a, b, data in graph.edges(data=True):
-        for measurements in (values, ratios):
-            measurements.link(ids[a], ids[b], _plain(data), f"the edge from {ids[a]} to {ids[b]}")
+        fields, where = with_defaults(_plain(data), of_edges), f"the edge from {ids[a]} to {ids[b]}"
+        values.link(ids[a], ids[b], fields, where)
+        ratios.link(ids[a], ids[b], fields, where, graph.is_directed())
     links = [(ids[a], ids[b]) for a, b in _links(graph, path)]
+    # An edge with a signal may be one-way, because only that direction may have been measured.
+    has_signals = bool(values.signals) or not values.unusable.keys().isdisjoint(SIGNALS)
+    if not has_signals and ratios.ignored_directions(links):
+        a, b = next(iter(graph.edges()))
+        allowed = "graph.to_undirected(), or an attribute pdr on the edges if they are one-way links"
+        raise ScenarioError(path, f"{a!r} to {b!r}", allowed, "every edge leads in one direction only")
     # An unknown hop stays as a node, because a program may refer to all nodes of its graph.
     hops = values.leave_out_unknown_hops(links, notes)
     links = [link for link in links if hops.isdisjoint(link)]
-    qualities = ratios.finish(links, notes)
+    qualities = ratios.finish(links, notes, has_signals)
     links = [link for link in links if qualities.get(link, ()) is not None]
     fields = {"links": links} | values.finish(ids.values(), links, notes)
     if qualities:
@@ -105,12 +116,9 @@ def _coordinates(position: Any, path: str) -> dict[str, float]:
 
 
 def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable]]:
-    """Yield each link of the graph once. Raise ScenarioError for self-loops, parallel edges and one-way edges.
-
-    An edge with a signal may be one-way, because only that direction may have been measured.
-    """
+    """Yield each link of the graph once. Raise ScenarioError for self-loops and parallel edges."""
     seen: set[tuple[Hashable, Hashable]] = set()
-    for a, b, data in graph.edges(data=True):
+    for a, b in graph.edges():
         edge = f"{a!r} to {b!r}"
         if a == b:
             allowed = "none; graph.remove_edges_from(list(networkx.selfloop_edges(graph))) removes them"
@@ -118,11 +126,6 @@ def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable
         if (a, b) in seen:
             allowed = "one link between two nodes; networkx.Graph(graph) merges them"
             raise ScenarioError(path, edge, allowed, "parallel edges")
-        if not graph.has_edge(b, a) and not any(str(name).lower() in SIGNALS for name in data):
-            allowed = (
-                'graph.to_undirected(), and an event "fail-link" with "oneway" for each missing direction'
-            )
-            raise ScenarioError(path, edge, allowed, "an edge in one direction only")
         if (b, a) not in seen:
             yield a, b
         seen.add((a, b))

@@ -78,6 +78,8 @@ def _topology(args: argparse.Namespace) -> int:
             )
         if args.to != "json" and network.source and (fields := network.source.radio_fields()):
             print_notes([f"left out, because only --to json keeps them: {', '.join(fields)}"])
+        if args.to in ("edgelist", "csv") and topology.has_losses and not network.changes:
+            print_notes(["losses and one-way links were left out: json, graphml, gml and netjson keep them"])
         if mobility is not None:
             print_notes(["the movements were left out: --to writes the nodes at their initial positions"])
         return 0

@@ -110,8 +110,8 @@ def load_movements(given: Input, topology: Topology, seed: int, *, may_reuse: bo
 
 
 def notes_on_range(topology: Explicit) -> list[str]:
-    """Return a note if a range would discard the signals of links."""
-    keys = [key for key in SIGNALS if getattr(topology, key)]
+    """Return a note if a range would discard the signals or the losses of links."""
+    keys = [key for key in SIGNALS if getattr(topology, key)] + ["packet loss"] * topology.has_losses
     return [f"{key} was left out, because the range replaces the links" for key in keys]
 
 

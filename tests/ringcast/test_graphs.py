@@ -137,7 +137,7 @@ def placed(position):
     ("graph", "says"),
     [
         (nx.Graph(), "no nodes"),
-        (nx.DiGraph([(0, 1), (1, 0), (1, 2)]), "one direction only.*1 to 2.*to_undirected"),
+        (nx.DiGraph([(0, 1), (1, 2)]), "one direction only.*0 to 1.*to_undirected"),
         (nx.MultiGraph([(0, 1), (1, 0)]), "parallel edges"),
         (nx.MultiDiGraph([(0, 1), (1, 0), (1, 0)]), "parallel edges"),
         (nx.Graph([(0, 1), (1, 1)]), "self-loop.*1 to 1"),

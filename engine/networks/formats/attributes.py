@@ -73,8 +73,6 @@ class Unused:
     of_nodes: dict[str, None] = field(default_factory=dict)
     of_links: dict[str, None] = field(default_factory=dict)
     parts: dict[str, None] = field(default_factory=dict)
-    is_directed: bool = False
-    has_measurements: bool = False  # signals and delivery ratios keep their direction
     _is_measured: bool = field(default=False, init=False)
     _placing: set[str] = field(
         default_factory=set, init=False
@@ -97,11 +95,10 @@ class Unused:
         With `is_measured`, the reader takes the link's signal and delivery ratio from the attributes.
         """
         self._is_measured |= is_measured
-        of_ratio = ratio_keys(fields) if is_measured else []
+        of_ratio = ratio_keys(fields) if is_measured else ()
         for key, value in fields.items():
-            if key in of_ratio or (is_measured and key.lower() in SIGNALS):
-                self.has_measurements = True
-            elif key not in used and not (key in _WEIGHTS and number_in(value) == 1):
+            is_used = key in used or key in of_ratio or (is_measured and key.lower() in SIGNALS)
+            if not is_used and not (key in _WEIGHTS and number_in(value) == 1):
                 self.of_links[key] = None
 
     def part(self, name: str) -> None:
@@ -109,7 +106,7 @@ class Unused:
         self.parts[name] = None
 
     def notes(self) -> list[str]:
-        """Return one note each on directions, node attributes, link attributes and sections, if any were left out."""
+        """Return one note each on node attributes, link attributes and sections, if any were left out."""
         kinds: dict[str, Collection[str]] = {
             "attributes of nodes": [key for key in self.of_nodes if key not in self._placing],
             "attributes of links": self.of_links,
@@ -120,10 +117,7 @@ class Unused:
             for kind, names in kinds.items()
             if names
         ]
-        notes += link_advice(self.of_links, BY_ATTRIBUTE if self._is_measured else _BY_TABLE)
-        if self.is_directed and not self.has_measurements:
-            notes.insert(0, "directions left out: every link works both ways")
-        return notes
+        return notes + link_advice(self.of_links, BY_ATTRIBUTE if self._is_measured else _BY_TABLE)
 
 
 def link_advice(names: Collection[str], how_to_add_losses: str) -> list[str]:

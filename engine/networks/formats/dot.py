@@ -1,10 +1,12 @@
-"""Reads Graphviz files (`.dot`, `.gv`): graphs and digraphs, with subgraphs and the attributes `label` and `pos`."""
+"""Reads Graphviz files (`.dot`, `.gv`): graphs and digraphs, with subgraphs, attributes and their defaults."""
 
 import html
 import re
 from html.entities import html5
 
+from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, position_in
+from engine.networks.formats.defaults import node_values
 from engine.networks.formats.dot_parser import BLANKS, QUOTED, WORD, parse_dot
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -20,9 +22,9 @@ _ENTITY = re.compile(r"&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-Za-z][A-Za-z0-9]{1
 def _read(content: Content) -> NetworkFile:
     """Return the network in a Graphviz file, with the nodes' labels and positions, and notes on unused attributes."""
     graph = parse_dot(content.text, content.name)
-    draft, unused = Draft(is_drawing=True), Unused(is_directed=graph.is_directed)
-    unused.node(graph.node_defaults, ("label",))
-    unused.link(dict.fromkeys(graph.edge_attributes))
+    draft, unused = Draft(is_drawing=True), Unused()
+    unused.node(graph.node_defaults, node_values(graph.node_defaults))
+    unused.link(dict.fromkeys(graph.edge_attributes), ("dir",), is_measured=True)
     if graph.has_more_graphs:
         unused.part("all graphs but the first")
     for node, (line, attributes) in graph.nodes.items():
@@ -33,9 +35,13 @@ def _read(content: Content) -> NetworkFile:
             position[1] = 0.0 - position[1]  # in Graphviz y grows upwards
         name = _decoded(label) if "label" in attributes or _ENTITY.search(node) else None
         draft.node(node, f"{content.name}, line {line}", name, position, lat_lon)
-        unused.node(attributes, ("label", *position_keys), has_place=lat_lon is not None)
-    for line, tail, head in graph.edges:
-        draft.link(tail, head, f"{content.name}, line {line}")
+        draft.radio.node(node, attributes, f"{content.name}, line {line}")
+        unused.node(attributes, ("label", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
+    for line, tail, head, values in graph.edges:
+        a, b = (head, tail) if values["dir"] == "back" else (tail, head)
+        # In Graphviz, an empty value stands for no value.
+        given = {key: value for key, value in values.items() if value and key != "dir"}
+        draft.edge(a, b, given, f"{content.name}, line {line}", values["dir"] in ("forward", "back"))
     draft.notes += unused.notes()
     return draft.finish("dot", content.name)
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS, MAX_NODES
+from engine.networks.formats.defaults import edge_values, node_values, with_defaults
 
 # Atomic groups, since Python before 3.11.5 matches a possessive group wrongly.
 BLANKS = r"(?>(?:\s++|//[^\n]*+|\#[^\n]*+|/\*(?s:.*?)\*/)*)"
@@ -32,16 +33,33 @@ class _Token(NamedTuple):
     line: int
 
 
+class DotEdge(NamedTuple):
+    """An edge, with its signals, its delivery ratios and `dir`, which says which of its ends have arrowheads."""
+
+    line: int
+    tail: str
+    head: str
+    values: dict[str, str]
+
+
+@dataclass
+class _Scope:
+    """A graph or subgraph: its nodes as an ordered set, and the defaults that apply to new nodes and edges."""
+
+    members: dict[str, None] = field(default_factory=dict)
+    node: dict[str, str] = field(default_factory=dict)
+    edge: dict[str, str] = field(default_factory=dict)
+
+
 @dataclass
 class DotGraph:
-    """The first graph of a file. `nodes`: (line, attributes) by id; `edges`: (line, tail, head).
+    """The first graph of a file. `nodes`: (line, attributes) by id.
 
-    `node_defaults` and `edge_attributes` collect what any statement sets; the last value stays.
+    `node_defaults` and `edge_attributes` collect what any statement sets, for notes; the last value stays.
     """
 
-    is_directed: bool = False
     nodes: dict[str, tuple[int, dict[str, str]]] = field(default_factory=dict)
-    edges: list[tuple[int, str, str]] = field(default_factory=list)
+    edges: list[DotEdge] = field(default_factory=list)
     node_defaults: dict[str, str] = field(default_factory=dict)
     edge_attributes: dict[str, str] = field(default_factory=dict)
     has_more_graphs: bool = False
@@ -89,6 +107,15 @@ def _end_of_html(text: str, start: int) -> int:
     return 0
 
 
+def _of_edge(attributes: dict[str, str]) -> dict[str, str]:
+    return edge_values(attributes) | ({"dir": attributes["dir"]} if "dir" in attributes else {})
+
+
+def _merged(own: dict[str, str], defaults: dict[str, str]) -> dict[str, str]:
+    """Return the values of an edge with their defaults. Without own values, edges share the dictionary `defaults`."""
+    return with_defaults(own, defaults) if own else defaults
+
+
 class _Parser:
     """A recursive descent parser. Each method reads the part of the grammar that it is named after."""
 
@@ -97,40 +124,41 @@ class _Parser:
         self.tokens = _tokens(text, what)
         self.next = next(self.tokens)
         self.graph = DotGraph()
-        self.subgraphs: dict[str, dict[str, None]] = {}  # the nodes of each, by its name
-        self.open: list[dict[str, None]] = []
+        self.subgraphs: dict[str, _Scope] = {}  # by name, each with only the defaults that it has set itself
+        self.open: list[tuple[_Scope, _Scope]] = []  # each open block, and the defaults in effect there
+        self.is_strict, self.edge_count = False, 0
+        self.strict_edges: dict[tuple[str, str], int] = {}  # the index of each edge, by tail and head
 
     def parse(self) -> DotGraph:
         """Parse `[strict] graph|digraph [name] { … }`, and return the graph. Raises ScenarioError."""
-        self._take("strict")
-        self.graph.is_directed = self._take("digraph")
-        if not self.graph.is_directed:
+        self.is_strict = self._take("strict")
+        if not self._take("digraph"):
             self._expect("graph")
         self._take("id")
-        self._block({})
+        self._block(_Scope())
         self._take(";")
         self.graph.has_more_graphs = self.next.kind in ("strict", "graph", "digraph")
         if not self.graph.has_more_graphs and self.next.kind != "end":
             raise self._error("nothing after the last }")
         return self.graph
 
-    def _block(self, members: dict[str, None]) -> dict[str, None]:
-        """Parse `{ statements }`, add the nodes that it mentions to the ordered set `members`, and return that set."""
+    def _block(self, scope: _Scope) -> dict[str, None]:
+        """Parse `{ statements }`, add the nodes that it mentions to the members of `scope`, and return these."""
         if len(self.open) >= MAX_DEPTH:
             raise self._error(f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         self._expect("{")
-        self.open.append(members)
+        outer = self.open[-1][1] if self.open else _Scope()
+        self.open.append((scope, _Scope({}, outer.node | scope.node, _merged(scope.edge, outer.edge))))
         while not self._take("}"):
             if not self._take(";"):
                 self._statement()
-        return self.open.pop()
+        return self.open.pop()[0].members
 
     def _statement(self) -> None:
         """Parse one DOT statement: default attributes, `name = value`, a chain of edges, or nodes with attributes."""
-        defaults = {"node": self.graph.node_defaults, "edge": self.graph.edge_attributes, "graph": {}}
-        if (kind := self.next.kind) in defaults:
+        if (kind := self.next.kind) in ("node", "edge", "graph"):
             self._take(kind)
-            defaults[kind].update(self._attributes())
+            self._set_defaults(kind, self._attributes())
             return
         first_id = self._id() if kind == "id" else None
         # `name = value` sets an attribute of the graph, which is not needed.
@@ -140,7 +168,6 @@ class _Parser:
         nodes = self._operand(first_id)
         if self.next.kind in ("--", "->"):
             self._edges(nodes)
-            self.graph.edge_attributes.update(self._attributes())
         elif (attributes := self._attributes()) and first_id is not None:
             # Every listed node gets every attribute, so a short statement could otherwise take very long.
             if len(nodes) * len(attributes) > _MOST_EDGES:
@@ -148,16 +175,47 @@ class _Parser:
             for node in nodes:
                 self.graph.nodes[node][1].update(attributes)
 
+    def _set_defaults(self, kind: str, attributes: dict[str, str]) -> None:
+        """Apply `node [...]` or `edge [...]` to what the innermost block creates from now on."""
+        if kind == "node":
+            self.graph.node_defaults.update(attributes)
+            for scope in self.open[-1]:
+                scope.node |= node_values(attributes)
+        elif kind == "edge":
+            self.graph.edge_attributes.update(attributes)
+            for scope in self.open[-1]:
+                scope.edge = _merged(_of_edge(attributes), scope.edge)
+
     def _edges(self, tails: dict[str, None]) -> None:
-        """Parse a chain such as `-- b -- {c d}` after the nodes `tails`, and link all nodes of adjacent operands."""
-        while self._take("--") or self._take("->"):
+        """Parse a chain such as `-- b -- {c d} [pdr=0.5]` after the nodes `tails`, and link adjacent operands."""
+        chain: list[tuple[int, str, str, str]] = []
+        while (mark := self.next.kind) in ("--", "->"):
+            self._take(mark)
             line = self.next.line
             heads = self._operand(self._id() if self.next.kind == "id" else None)
-            if len(self.graph.edges) + len(tails) * len(heads) > _MOST_EDGES:
+            self.edge_count += len(tails) * len(heads)
+            if self.edge_count > _MOST_EDGES:
                 raise self._error(f"at most {MAX_LINKS:,} links", "too many links")
             if heads:
-                self.graph.edges += [(line, tail, head) for tail in tails for head in heads]
+                chain += [(line, tail, head, mark) for tail in tails for head in heads]
             tails = heads
+        attributes = self._attributes()
+        self.graph.edge_attributes.update(attributes)
+        own = _of_edge(attributes)
+        values = _merged(own, self.open[-1][1].edge)
+        by_mark = {"--": {"dir": "none"} | values, "->": {"dir": "forward"} | values}
+        for line, tail, head, mark in chain:
+            self._add_edge(DotEdge(line, tail, head, by_mark[mark]), own, mark)
+
+    def _add_edge(self, edge: DotEdge, own: dict[str, str], mark: str) -> None:
+        """Add an edge. In a strict graph, a repetition only sets its `own` attributes on the existing edge."""
+        edges = self.graph.edges
+        if self.is_strict:
+            ends = (edge.tail, edge.head) if mark == "->" or edge.tail < edge.head else (edge.head, edge.tail)
+            if (k := self.strict_edges.setdefault(ends, len(edges))) < len(edges):
+                edges[k] = edges[k]._replace(values=_merged(own, edges[k].values))
+                return
+        edges.append(edge)
 
     def _operand(self, first: str | None) -> dict[str, None]:
         """Parse one side of an edge, and return its nodes as an ordered set.
@@ -170,20 +228,21 @@ class _Parser:
                 nodes[self._node(self._id())] = None
             return nodes
         if self._take("subgraph") and self.next.kind == "id":
-            members = self.subgraphs.setdefault(self._id(), {})
+            scope = self.subgraphs.setdefault(self._id(), _Scope())
             # A subgraph's name without a body refers to the nodes that it already has.
-            return self._block(members) if self.next.kind == "{" else members
+            return self._block(scope) if self.next.kind == "{" else scope.members
         if self.next.kind != "{":
             raise self._error("a node, a link or }")
-        return self._block({})
+        return self._block(_Scope())
 
     def _node(self, name: str) -> str:
         """Register a node in the graph and in all open subgraphs, skip its port, and return its name."""
-        if name not in self.graph.nodes and len(self.graph.nodes) >= MAX_NODES:
-            raise self._error(f"at most {MAX_NODES:,} nodes", "too many nodes")
-        self.graph.nodes.setdefault(name, (self.next.line, {}))
-        for members in self.open:
-            members[name] = None
+        if name not in self.graph.nodes:
+            if len(self.graph.nodes) >= MAX_NODES:
+                raise self._error(f"at most {MAX_NODES:,} nodes", "too many nodes")
+            self.graph.nodes[name] = (self.next.line, dict(self.open[-1][1].node))
+        for scope, _ in self.open:
+            scope.members[name] = None
         while self._take(":"):  # a port says where on the node's shape a line ends
             self._id()
         return name

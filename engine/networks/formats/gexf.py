@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, point_in, position_in
+from engine.networks.formats.defaults import edge_values, node_values, with_defaults
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
@@ -17,34 +18,50 @@ def _read(content: Content) -> NetworkFile:
     """Return the network in a GEXF file. Links are added last, because an edge may precede its nodes."""
     draft, unused = Draft(), Unused()
     attribute_names: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
-    edges: list[tuple[str, str | None, str | None, dict[str, str]]] = []
+    defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
+    edges: list[tuple[str, dict[str, str], dict[str, str]]] = []
+    default_type = None
     for tag, element in elements(content, "gexf", "GEXF"):
         if tag == "attributes":
             names = {part.get("id", ""): part.get("title", "").lower() for part in element}
             attribute_names.setdefault(element.get("class", "node"), {}).update(names)
+            _add_defaults(element, defaults, unused)
         elif tag == "graph":
-            unused.is_directed |= element.get("defaultedgetype") == "directed"
+            default_type = element.get("defaultedgetype")
         # The tag is `node` or `edge`. Its attribute values refer by id to the names that were declared above.
-        elif tag in attribute_names:
-            values = _values(element, attribute_names[tag])
+        elif tag in defaults:
+            values = with_defaults(_values(element, attribute_names[tag]), defaults[tag])
             if any(key in element.attrib for key in _TIMES) or _child(element, "spells") is not None:
                 unused.part("the times at which nodes and links exist")
             if tag == "node":
                 _read_node(draft, element, values, f"{content.name}, node {len(draft.ids) + 1:,}", unused)
             else:
                 where = f"{content.name}, edge {len(edges) + 1:,}"
-                edges.append((where, element.get("source"), element.get("target"), values))
-                unused.is_directed |= element.get("type") == "directed"
+                edges.append((where, dict(element.attrib), values))
                 unused.link(
                     {"weight": element.get("weight", 1), **values}, ("networkx_key",), is_measured=True
                 )
             element.clear()
-    for where, source, target, values in edges:
-        a, b = draft.end(source, f"{where}, source"), draft.end(target, f"{where}, target")
-        draft.link(a, b, where)
-        draft.measure(a, b, values, where)
+    for where, edge, values in edges:
+        a, b = (draft.end(edge.get(end), f"{where}, {end}") for end in ("source", "target"))
+        draft.edge(a, b, values, where, edge.get("type", default_type) == "directed")
     draft.notes += unused.notes()
     return draft.finish("gexf", content.name)
+
+
+def _add_defaults(attributes: Any, defaults: dict[str, dict[str, str]], unused: Unused) -> None:
+    """Add the default values in an `<attributes>` element to `defaults`, which has those of nodes and of edges."""
+    declared = {
+        part.get("title", "").lower(): text
+        for part in attributes
+        if (default := _child(part, "default")) is not None and (text := (default.text or "").strip())
+    }
+    if attributes.get("class", "node") == "node":
+        defaults["node"] |= node_values(declared)
+        unused.node(declared, node_values(declared))
+    elif attributes.get("class") == "edge":
+        defaults["edge"] = edge_values(defaults["edge"] | declared)
+        unused.link(declared, is_measured=True)
 
 
 def _child(element: Any, tag: str) -> Any:

@@ -12,9 +12,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
+from engine.networks.formats.defaults import networkx_defaults, with_defaults
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.drawings import has_styles
-from engine.networks.formats.edge_ratios import transmit_quality
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.network import Network
@@ -29,6 +29,10 @@ _TOKEN = re.compile(
     r"|(?P<number>[+-]?(?:\d++(?:\.\d*+)?|\.\d++)(?:[eE][+-]?\d++)?(?![\w.]))|(?P<word>[A-Za-z_][\w.]*|[+-](?i:inf(?:inity)?|nan))",
     re.ASCII,
 )
+_OWN_START = re.compile(
+    r'graph \[\r?\n  node \[ id 0 label "[^"]*+"(?: name "[^"]*+")? x -?\d++\.\S++ y \S++ \]'
+)
+"""The start of those files of Ringcast that are older than OWN_UNIT."""
 Entry = tuple[str, Any, int]
 """(key, value, line); a nested value is a list of entries."""
 
@@ -42,14 +46,21 @@ def _read(content: Content) -> NetworkFile:
         if key == "graph" and isinstance(value, list)
     ]
     graph = graphs[0] if graphs else []
-    draft, unused = Draft(), Unused(is_directed=1 in _values_of(graph, "directed"))
+    draft, unused = Draft(), Unused()
     if len(graphs) > 1:
         unused.part("all graphs but the first")
     nodes, edges = _blocks(graph, "node", file_name), _blocks(graph, "edge", file_name)
+    draft.ratios.zero_is_unreported = _OWN_START.match(content.text) is not None
     draft.take_own_unit(next(iter(_values_of(graph, OWN_UNIT)), None))
-    ids = _add_nodes(nodes, draft, unused)
+    of_nodes, of_edges = networkx_defaults(
+        _fields([entry for entry in graph if entry[0].endswith("_default")], file_name, 1)
+    )
+    ids = _add_nodes([(with_defaults(node, of_nodes), where) for node, where in nodes], draft, unused)
+    is_directed = 1 in _values_of(graph, "directed")
     for edge, where in edges:
-        _add_link(edge, where, ids, draft, unused)
+        a, b = (_end(edge.get(end), f"{where}, {end}", ids, draft) for end in ("source", "target"))
+        draft.edge(a, b, with_defaults(edge, of_edges), where, _is_directed(edge, is_directed))
+        unused.link(edge, ("source", "target", "id", "key", "directed"), is_measured=True)
     draft.notes += unused.notes()
     return draft.finish("gml", file_name)
 
@@ -94,22 +105,27 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
     return ids
 
 
-def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draft, unused: Unused) -> None:
-    """Add a GML edge to the draft. `ids` has the nodes' ids in the network by their ids in the file.
+def _end(raw: object, where: str, ids: dict[str, str], draft: Draft) -> str:
+    """Return the id of an edge's end. `ids` has the nodes' ids in the network by their ids in the file."""
+    file_id = draft.id_of(raw, where)
+    return ids[file_id] if file_id in ids else draft.end(file_id, where)
 
-    `tq` (forward) and `tqback` (reverse) are delivery ratios. Raises ScenarioError.
-    """
-    ends = []
-    for end in ("source", "target"):
-        file_id = draft.id_of(edge.get(end), f"{where}, {end}")
-        ends.append(ids[file_id] if file_id in ids else draft.end(file_id, f"{where}, {end}"))
-    quality = None
-    if "tq" in edge or "tqback" in edge:
-        there, back = (transmit_quality(edge.get(key), f"{where}, {key}") for key in ("tq", "tqback"))
-        quality = there, back
-    draft.link(ends[0], ends[1], where, quality)
-    draft.measure(ends[0], ends[1], edge, where)
-    unused.link(edge, ("source", "target", "id", "key", "tq", "tqback"), is_measured=True)
+
+def _is_directed(edge: dict[str, Any], by_default: bool) -> bool:
+    """Return whether an edge is directed. yEd calls every graph directed, so a drawn edge needs exactly one arrowhead."""
+    if edge.get("directed") in (0, 1):  # Gephi's mixed graphs
+        return bool(edge["directed"])
+    graphics = edge.get("graphics")
+    if not by_default or not isinstance(graphics, dict):
+        return by_default
+    if "arrow" in graphics:
+        return graphics["arrow"] not in ("none", "both")
+    # yEd and Cytoscape give every line a `fill`, and name the arrowhead of each end.
+    at_source, at_target = (
+        graphics.get(f"{end}arrow", graphics.get(f"{end}_arrow", 0)) not in (0, "none")
+        for end in ("source", "target")
+    )
+    return "fill" not in graphics or at_source != at_target
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:

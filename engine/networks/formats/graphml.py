@@ -1,26 +1,46 @@
 """Reads and writes GraphML with names, positions, latitudes, longitudes and link qualities, including yEd's dialect."""
 
+from dataclasses import dataclass
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, position_in
+from engine.networks.formats.defaults import edge_values, node_values, with_defaults
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name
-from engine.networks.formats.yed import is_folder, label_and_middle
+from engine.networks.formats.yed import arrowheads, is_folder, label_and_middle
 from engine.networks.network import Network
 
 _NAMES = ("name", "label", "d_name")
-_WITH_DEFAULTS = {"x": "node", "y": "node", "tq": "edge", "tq_back": "edge"}
-"""The attributes whose default values count, and the element that each describes."""
+_WRITTEN_KEYS = (
+    '<key id="name" for="node" attr.name="name" attr.type="string"/>',
+    '<key id="x" for="node" attr.name="x" attr.type="double"/>',
+    '<key id="y" for="node" attr.name="y" attr.type="double"/>',
+    '<key id="tq" for="edge" attr.name="tq" attr.type="double"/>',
+    '<key id="tq_back" for="edge" attr.name="tq_back" attr.type="double"/>',
+)
+"""The keys that Ringcast writes. They also identify those of its files that are older than OWN_UNIT."""
+_BOOLEANS = {"true": True, "1": True, "false": False, "0": False}
+
+
+@dataclass
+class _Edge:
+    """An edge with its data. `is_directed` is None while it depends on the graph, whose end tag comes later."""
+
+    where: str
+    ends: dict[str, str]
+    values: dict[str, str]
+    is_directed: bool | None
 
 
 def _read(content: Content) -> NetworkFile:
     reader = _Reader(content.name)
+    reader.draft.ratios.zero_is_unreported = all(key in content.text for key in _WRITTEN_KEYS)
     for tag, element in elements(content, "graphml", "GraphML"):
         reader.take(tag, element)
     return reader.finish()
@@ -34,7 +54,7 @@ class _Reader:
         self.keys: dict[str, str] = {}  # the name of each attribute, by the id of its key
         self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
         self.counts = {"node": 0, "edge": 0}
-        self.edges: list[tuple[str, dict[str, str]]] = []
+        self.edges: dict[Any, _Edge] = {}  # by their elements
         self.folders: list[
             tuple[str, str | None]
         ] = []  # yEd's groups, which are nodes only if they have links
@@ -42,7 +62,7 @@ class _Reader:
     def take(self, tag: str, element: Any) -> None:
         """Process one complete GraphML element: an attribute declaration, a node, an edge or a property of the graph.
 
-        Directions and hyperedges, which a network cannot hold, are recorded for notes. Raises ScenarioError.
+        Hyperedges, which a network cannot hold, are recorded for a note. Raises ScenarioError.
         """
         if tag == "key":
             self._take_key(element)
@@ -50,7 +70,9 @@ class _Reader:
         elif tag == "data" and self.keys.get(element.get("key", "")) == OWN_UNIT:
             self.draft.take_own_unit(element.text)
         elif tag == "graph":
-            self.unused.is_directed |= element.get("edgedefault") == "directed"
+            for edge in filter(None, map(self.edges.get, element)):
+                if edge.is_directed is None:
+                    edge.is_directed = element.get("edgedefault") == "directed"
         elif tag == "hyperedge":
             self.unused.part("hyperedges")
         elif tag == "graphml" and sum(local_name(part.tag) == "graph" for part in element) > 1:
@@ -59,30 +81,34 @@ class _Reader:
             self._take_node_or_edge(tag, element)
 
     def _take_key(self, element: Any) -> None:
-        """Remember the name of an attribute, and its default value if it is a position or a quality."""
+        """Remember the name of an attribute, and its default value."""
         name = element.get("attr.name", element.get("yfiles.type", element.get("id", ""))).lower()
         self.keys[element.get("id", "")] = name
-        owner = _WITH_DEFAULTS.get(name)
+        default = next((part.text or "" for part in element if local_name(part.tag) == "default"), "").strip()
         # A key without `for` is for all elements, according to GraphML's schema.
-        if owner is None or element.get("for", "all") not in (owner, "all"):
-            return
-        for part in element:
-            if local_name(part.tag) == "default":
-                self.defaults[owner][name] = (part.text or "").strip()
+        owner, declared = element.get("for", "all"), {name: default} if default else {}
+        if owner in ("node", "all"):
+            self.defaults["node"] |= node_values(declared)
+        if owner in ("edge", "all"):
+            self.defaults["edge"] = edge_values(self.defaults["edge"] | declared)
+        if owner == "edge":
+            self.unused.link(declared, is_measured=True)
+        elif owner in ("node", "all") and not edge_values(declared):
+            self.unused.node(declared, node_values(declared))
 
     def _take_node_or_edge(self, tag: str, element: Any) -> None:
         """Read a `<node>` or an `<edge>` with its data. Edges and yEd's groups are kept until `finish`."""
         self.counts[tag] += 1
         where = f"{self.name}, {tag} {self.counts[tag]:,}"
-        values = dict(self.defaults[tag])
+        values = {}
         for part in element:
             if local_name(part.tag) == "data":
                 key = part.get("key", "")
                 values[self.keys.get(key, key)] = (part.text or "").strip()
+        values = with_defaults(values, self.defaults[tag])
         if tag == "edge":
-            self.edges.append((where, values | {end: element.get(end, "") for end in ("source", "target")}))
-            self.unused.is_directed |= element.get("directed") == "true"
-            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"), is_measured=True)
+            self.edges[element] = _edge(element, values, where)
+            self.unused.link(values, ("id", "key", "edgegraphics"), is_measured=True)
         elif is_folder(element):
             self.folders.append((where, element.get("id")))
         else:
@@ -91,27 +117,26 @@ class _Reader:
 
     def finish(self) -> NetworkFile:
         """Add the links, and return the network. Raises ScenarioError."""
-        linked = {values[end] for _, values in self.edges for end in ("source", "target")}
+        linked = {node for edge in self.edges.values() for node in edge.ends.values()}
         # A group of yEd becomes a node only if an edge ends at it.
         for where, folder in self.folders:
             if folder in linked:
                 self.draft.node(folder, where)
-        for where, values in self.edges:
-            a, b = (self.draft.end(values[end], f"{where}, {end}") for end in ("source", "target"))
-            self.draft.link(a, b, where, _quality(values, where))
-            self.draft.measure(a, b, values, where)
+        for edge in self.edges.values():
+            a, b = (self.draft.end(node, f"{edge.where}, {end}") for end, node in edge.ends.items())
+            self.draft.edge(a, b, edge.values, edge.where, bool(edge.is_directed))
         self.draft.notes += self.unused.notes()
         return self.draft.finish("graphml", self.name)
 
 
-def _quality(values: dict[str, str], where: str) -> tuple[float, float] | None:
-    """Return the delivery ratios of an edge in both directions, or None if it has neither. Raises ScenarioError."""
-    if "tq" not in values and "tq_back" not in values:
-        return None
-    there, back = (_number(values.get(key) or "0", where, key) for key in ("tq", "tq_back"))
-    if not (0 <= there <= 1 and 0 <= back <= 1):
-        raise ScenarioError(where, values.get("tq"), "transmit qualities from 0 to 1", "not a quality")
-    return there, back
+def _edge(element: Any, values: dict[str, str], where: str) -> _Edge:
+    """Return an `<edge>` with the ends in the order of its direction."""
+    ends, is_directed = ["source", "target"], _BOOLEANS.get(element.get("directed", "").lower())
+    if is_directed is None and (heads := arrowheads(element)):
+        is_directed = heads[0] != heads[1]
+        if heads == (True, False):
+            ends.reverse()
+    return _Edge(where, {end: element.get(end, "") for end in ends}, values, is_directed)
 
 
 def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
@@ -142,11 +167,7 @@ def _write(network: Network) -> str:
     lines = [
         '<?xml version="1.0" encoding="UTF-8"?>',
         '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">',
-        '<key id="name" for="node" attr.name="name" attr.type="string"/>',
-        '<key id="x" for="node" attr.name="x" attr.type="double"/>',
-        '<key id="y" for="node" attr.name="y" attr.type="double"/>',
-        '<key id="tq" for="edge" attr.name="tq" attr.type="double"/>',
-        '<key id="tq_back" for="edge" attr.name="tq_back" attr.type="double"/>',
+        *_WRITTEN_KEYS,
         f'<key id="unit" for="graph" attr.name="{OWN_UNIT}" attr.type="string"/>',
         '<graph edgedefault="undirected">',
         f'<data key="unit">{own_unit(network)}</data>',

@@ -16,7 +16,7 @@ _WRAPPERS = ("batadv", "graph", "elements", "data", "network")
 class JsonGraph(NamedTuple):
     """The nodes and links as JSON values. `links` is None if there are none; `by_index` says that ends are indices.
 
-    `others`: the names of further lists in the file.
+    `others`: the names of further lists in the file. `attributes`: those of the graph itself, as NetworkX writes them.
     """
 
     nodes: list[Any]
@@ -24,6 +24,7 @@ class JsonGraph(NamedTuple):
     by_index: bool = False
     is_directed: bool = False
     others: tuple[str, ...] = ()
+    attributes: object = None
 
 
 def graph_in(tree: Any) -> JsonGraph | None:
@@ -37,7 +38,10 @@ def graph_in(tree: Any) -> JsonGraph | None:
     )  # fmt: skip
     # The first shape that matches wins.
     graph = next((found for shape in shapes if (found := shape(tree)) is not None), None)
-    return graph._replace(is_directed=True) if graph and tree.get("directed") is True else graph
+    if graph is None:
+        return None
+    is_directed = graph.is_directed or tree.get("directed") is True
+    return graph._replace(is_directed=is_directed, attributes=graph.attributes or tree.get("graph"))
 
 
 def _from_lists(tree: dict[str, Any]) -> JsonGraph | None:

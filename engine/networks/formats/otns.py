@@ -1,6 +1,6 @@
 """Reads the YAML topologies of OTNS, the OpenThread Network Simulator: nodes with `pos`, and perhaps `radio-range`.
 
-OTNS counts in units of 0.1 m. Where nodes have ranges of their own, two are linked if each reaches the other.
+OTNS counts in units of 0.1 m. Where nodes have ranges of their own, a link may work in one direction only.
 """
 
 import re
@@ -65,7 +65,7 @@ def _read(content: Content) -> NetworkFile:
 
 
 def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
-    """Link each pair of nodes that are within each other's range, and add notes that say so.
+    """Link each node to the nodes within its range, and add notes that say so.
 
     `ranges` has each node's range in metres, or None for the default of OTNS. `what` is the file's name for errors.
     """
@@ -73,11 +73,12 @@ def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
     ranges_m = [DEFAULT_RANGE_M if range_m is None else range_m for range_m in ranges.values()]
     points = [(node.x or 0.0, node.y or 0.0, node.z or 0.0) for node in nodes]
     x, y, z = zip(*points, strict=True)
-    # No link is longer than the second longest range.
-    for i, j in linked_within(x, y, sorted(ranges_m)[-2], z, most=4 * MAX_LINKS):
-        if is_within(points[i], points[j], min(ranges_m[i], ranges_m[j])):
-            draft.link(nodes[i].id, nodes[j].id, what)
-    draft.notes.append("the nodes' ranges differ: two nodes are linked if each reaches the other")
+    draft.ratios.is_always_directed = True
+    for i, j in linked_within(x, y, max(ranges_m), z, most=4 * MAX_LINKS):
+        for sender, receiver in ((i, j), (j, i)):
+            if is_within(points[i], points[j], ranges_m[sender]):
+                draft.edge(nodes[sender].id, nodes[receiver].id, {}, what, is_directed=True)
+    draft.notes.append("the nodes' ranges differ: each node reaches the nodes within its own range")
     if None in ranges.values():
         draft.notes.append(f"nodes without a range have that of OTNS, {DEFAULT_RANGE_M:g} m")
 

@@ -6,11 +6,13 @@ become links. Only the first network of a project is read.
 
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_NODES
 from engine.networks.formats.attributes import Unused, number_in, point_in
 from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.edge_ratios import ratio_keys
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.pajek_sections import LISTS, PAIRS, Section, first_network, starts_with_heading
 
@@ -21,6 +23,15 @@ _VERTICES = re.compile(r'^[ \t"]*+\*[ \t]*+vertices(?:[ \t,;:]*+\d|[ \t\r]*+$)',
 _VERTEX = re.compile(r"""([^\s,;]++)[\s,;]*+(?:(["'])(.*?)\2(?![^\s,;])|(\S++))?(.*)""")
 _FIELD = re.compile(r'"[^"]*+"|[^\s,;"]++')
 _POS = re.compile(r'\spos\s++("[^"]*+"|\S++)')
+
+
+class _Links(NamedTuple):
+    """The links from the first of the `ends` to all others, with their location in the file and their delivery ratios."""
+
+    where: str
+    ends: list[str]
+    is_directed: bool
+    ratios: dict[str, str]
 
 
 def _recognises(content: Content) -> bool:
@@ -38,15 +49,14 @@ def _read(content: Content) -> NetworkFile:
     _add_vertices(draft, vertices, unused)
     numbers = _numbers(draft, declared_count)
     for section in link_sections:
-        unused.is_directed |= section.name.startswith("arcs") and bool(section.lines)
         if section.name == "matrix":
             pairs = _matrix(section, numbers, first_mode_count, unused)
         else:
             pairs = _pairs(section, unused)
-        for where, *ends in pairs:
+        for where, ends, is_directed, ratios in pairs:
             source, *targets = (_end(draft, end, declared_count, where) for end in ends)
             for target in targets:
-                draft.link(source, target, where)
+                draft.edge(source, target, ratios, where, is_directed)
     # Vertices that are declared, but neither listed nor linked, become isolated nodes.
     for number in _numbers(draft, declared_count):
         if number not in draft.nodes:
@@ -146,8 +156,9 @@ def _end(draft: Draft, word: str, count: int, where: str) -> str:
     return draft.end(number, where)
 
 
-def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
-    """Yield a list for each line: its location, a vertex, and the vertices that this vertex is linked to."""
+def _pairs(section: Section, unused: Unused) -> Iterator[_Links]:
+    """Yield the links in each line of a section of arcs or edges."""
+    is_directed = section.name.startswith("arcs")
     for where, text in section.lines:
         words = _before_comment(_FIELD.findall(text))
         # A prefix such as `2:` names the relation to which the line belongs.
@@ -157,18 +168,22 @@ def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
         if len(words) < (2 if section.name in PAIRS else 1):
             raise ScenarioError(where, text[:40], "the numbers of two vertices", "not a link")
         if section.name in LISTS:
-            yield [where, *(word.removeprefix("-") for word in words)]  # a minus stands for a negative weight
+            # A minus stands for a negative weight.
+            yield _Links(where, [word.removeprefix("-") for word in words], is_directed, {})
             continue
-        # In `*Edges` and `*Arcs`, a weight and other attributes may follow the two vertices. They only get a note.
+        # In `*Edges` and `*Arcs`, a weight and other attributes may follow the two vertices, as names and values.
         has_weight = len(words) > 2 and number_in(words[2]) is not None
         unused.link({"weight": words[2]} if has_weight else {})
-        if len(words) > 2 + has_weight:
+        rest = [word.strip('"') for word in words[2 + has_weight :]]
+        attributes = dict(zip(rest[::2], rest[1::2], strict=False))
+        ratios = {key: attributes[key] for key in ratio_keys(attributes)}
+        if len(rest) > 2 * len(ratios):
             unused.of_links["colours, labels, times or the like"] = None
-        yield [where, *words[:2]]
+        yield _Links(where, words[:2], is_directed, ratios)
 
 
-def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unused) -> Iterator[list[str]]:
-    """Yield [location, vertex, vertex] for each link in a Pajek `*Matrix` section, that is, each entry other than 0.
+def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unused) -> Iterator[_Links]:
+    """Yield each link in a Pajek `*Matrix` section, that is, each entry other than 0.
 
     `numbers` are the ids of all vertices. In a two-mode (bipartite) network, the rows may be only the first `first_mode`
     vertices, and the columns the others. A row may continue in the next line. Raises ScenarioError.
@@ -188,9 +203,8 @@ def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unuse
         unused.link({"weight": weight})
         # If the mirrored entry is set too, the link is yielded only once, from the upper triangle.
         is_mutual = is_square and bool(number_in(cells[column * len(columns) + row][1]))
-        unused.is_directed |= is_square and not is_mutual
         if not is_mutual or row <= column:
-            yield [where, rows[row], columns[column]]
+            yield _Links(where, [rows[row], columns[column]], is_square and not is_mutual, {})
 
 
 PAJEK = Format("pajek", "Pajek", _recognises, _read, extensions=_EXTENSIONS)

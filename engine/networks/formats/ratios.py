@@ -208,6 +208,9 @@ def _link(draft: Draft, pair: _Pair, ratio: float | None, means: dict[_Pair, flo
     """
     if len(pair) == 2 and ratio != 0:
         there = means.get(pair)
+        # An unmeasured row must not revive a reverse direction that was measured as dead.
+        if there is None and means.get(pair[::-1]) == NEVER:
+            there = 1.0
         quality = None if there is None else (there, means.get(pair[::-1], there))
         draft.link(pair[0], pair[1], where, quality)
 

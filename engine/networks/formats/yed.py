@@ -1,4 +1,4 @@
-"""Reads the labels and positions of nodes that yEd and yFiles add to GraphML in their own elements."""
+"""Reads the labels, positions and arrows that yEd and yFiles add to GraphML in their own elements."""
 
 from typing import Any
 
@@ -27,6 +27,17 @@ def label_and_middle(node: Any) -> tuple[str | None, list[float]]:
                 x, y, width, height = map(float, numbers)
                 centre = [x + width / 2, y + height / 2]
     return label, centre
+
+
+def arrowheads(edge: Any) -> tuple[bool, bool] | None:
+    """Return whether an edge that yEd drew has an arrowhead at its source and at its target, or None for other edges.
+
+    yEd declares every graph as directed, so only the arrowheads say what its user sees.
+    """
+    arrows = next((part for part in edge.iter() if local_name(part.tag) == "Arrows"), None)
+    if arrows is None:
+        return None
+    return arrows.get("source", "none") != "none", arrows.get("target", "none") != "none"
 
 
 def is_folder(node: Any) -> bool:

@@ -260,7 +260,8 @@ def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
     placeholder = mark_in(matrix.entries)
     no_link_values = (0, 0 if kind == "matrix" else placeholder)
     for i, j in _linked_pairs(matrix.entries, no_link_values):
-        draft.link(nodes[i], nodes[j], content.name)
+        is_directed = matrix.entries[j][i] in no_link_values
+        draft.edge(nodes[i], nodes[j], {}, content.name, is_directed)
     draft.notes += _notes_on(matrix, placeholder, skips_mark=any(no_link_values))
     read_as = _rows_of_nodes(table, matrix).read_as("an adjacency matrix", {})
     return replace(draft.finish(kind, content.name), read_as=read_as)
@@ -298,7 +299,7 @@ def _notes_on(matrix: Matrix, mark: float, skips_mark: bool) -> Iterator[str]:
             excluded = f"0 and {mark:g}" if skips_mark else f"0, even {mark:g},"
         yield f"weights were left out: every entry other than {excluded} is a link"
     if not matrix.is_symmetric:
-        yield "the matrix is not symmetric: an entry in either direction is a link"
+        yield "the matrix is not symmetric: each entry leads from its row to its column"
 
 
 def _rows_of_nodes(table: Table, matrix: Matrix) -> Table:

@@ -13,9 +13,10 @@ def is_tossim(cells: list[str]) -> bool:
 
 
 def read_gains(content: Content) -> NetworkFile:
-    """Read the gains. A pair with a gain is a link, unless a signal of 0 dBm arrives below the receiver's noise floor."""
+    """Read the gains. Each gives one direction, unless a signal of 0 dBm arrives below the receiver's noise floor."""
     table = table_of(content)
     draft = Draft(notes=list(table.notes))
+    draft.ratios.is_always_directed = True
     for row in table.rows:
         if not is_tossim(row.cells):
             allowed = "gain, two nodes and dB; or noise, a node and two numbers"
@@ -27,7 +28,7 @@ def read_gains(content: Content) -> NetworkFile:
     )
     for row in noise_rows:
         draft.named(row.cells[1], table.where(row))
-    draft.notes.append("gains were left out: a gain in either direction is a link")
+    draft.notes.append("gains were left out: each direction with a gain loses nothing")
     if weak_count:
         draft.notes.append(f"gains below the receiver's noise floor give no link: {weak_count:,}")
     return draft.finish("tossim", content.name)
@@ -50,6 +51,6 @@ def _link_gains(table: Table, noise_floors: dict[str, float], draft: Draft) -> i
         # A row is `gain sender receiver dB`. The two directions of a pair give one link.
         if receiver in noise_floors and (number_in(row.cells[3]) or 0.0) < noise_floors[receiver]:
             weak += 1
-        elif (receiver, sender) not in draft.links:
-            draft.link(sender, receiver, where)
+        else:
+            draft.edge(sender, receiver, {}, where, is_directed=True)
     return weak

@@ -119,8 +119,8 @@ def test_dot_labels_and_positions_are_read_and_ignored_attributes_are_reported()
         "directions left out: every link works both ways",
         "attributes of nodes left out: color",
         "attributes of links left out: weight",
-        "the links' weight will not be simulated: each link counts as one hop; to make some links worse, give the links as "
-        "a table with the columns source, target, and pdr or loss",
+        "the links' weight will not be simulated: each link counts as one hop; to make some links worse, give each link "
+        "an attribute pdr or loss, from 0 to 1",
     )
 
 
@@ -187,11 +187,14 @@ def otns(*nodes, common="100"):
     return f"network:\n  radio-range: {common}\nnodes:\n" + "".join(rows)
 
 
-def test_otns_nodes_with_different_ranges_are_linked_if_each_reaches_the_other():
+def test_otns_nodes_with_different_ranges_reach_the_nodes_within_their_own_range():
     assert read(otns((0, 400), (300, 400))).topology.range_m == 40
     found = read(otns((0, 400), (300, 400), (390, "null"), (600, 900)))
-    assert shape(found) == ("1 2 3 4", "1-2 2-3 2-4")
-    assert any("each reaches the other" in note for note in found.notes)
+    assert shape(found) == ("1 2 3 4", "1-2 1-3 1-4 2-3 2-4 3-4")
+    pairs = zip(found.topology.links, found.topology.quality, strict=True)
+    # Node 3 reaches 10 m, so only node 2. Node 1 reaches 40 m, and node 4 is 60 m away.
+    dead = {ends for link, q in pairs for ends, x in zip((link, link[::-1]), q, strict=True) if 0 < x < 1e-5}
+    assert dead == {("3", "1"), ("3", "4"), ("1", "4")}
 
 
 def test_yaml_aliases_are_resolved_and_ambiguous_scalars_stay_text():

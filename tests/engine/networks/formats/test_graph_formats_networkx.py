@@ -7,6 +7,7 @@ import networkx as nx
 import numpy as np
 import pytest
 
+from engine.networks.weak_links import NEVER
 from engine.scenario.read_file import open_file
 
 SEEDS = range(25)
@@ -113,7 +114,11 @@ def test_nodes_links_and_positions_written_by_networkx_are_read_unchanged(writer
             str(k): v for k, v in pos.items()
         }
         notes = " ".join(found.notes)
-        assert ("weight" in notes, "directions" in notes) == (bool(seed % 2), graph.is_directed())
+        one_way = {(str(a), str(b)) for a, b in graph.edges() if not graph.has_edge(b, a)}
+        has_two_way = len(one_way) < len(found.topology.links)
+        assert ("weight" in notes, "directions" in notes) == (bool(seed % 2), not has_two_way)
+        qualities = zip(found.topology.links, found.topology.quality or (), strict=False)
+        assert {link for link, pair in qualities if pair == (1, NEVER)} == (one_way if has_two_way else set())
         assert "attributes of nodes" not in notes
 
 
