@@ -1,28 +1,30 @@
 """Reads Cooja's simulation files (`.csc`), which give the ids and positions of motes.
 
-Links follow from the range of a unit disk, or are listed with the share of frames that each direction delivers.
+The radio medium lists the share of frames that each direction of a link delivers, or derives it from the distance.
 """
 
+from math import dist
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.attributes import number_in
+from engine.documents.limits import MAX_LINKS
+from engine.networks.formats.attributes import Unused, number_in
+from engine.networks.formats.cooja_media import BY_DISTANCE, Medium, Settings
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.xml_reader import elements, local_name
+from engine.networks.network import linked_within
 
+_GRAPH = "DirectedGraphMedium"
 _AXES = ("x", "y", "z")
 
 
 def _read(content: Content) -> NetworkFile:
-    """Return the network in a Cooja simulation file: its motes, and either its listed links or its radio range."""
-    draft, range_m, mote_count = Draft(), 0.0, 0
-    links: list[tuple[str, dict[str, str]]] = []
+    """Return the network in a Cooja simulation file: its motes, and the links that its radio medium gives them."""
+    draft, medium, mote_count = Draft(), None, 0
     for tag, element in elements(content, "simconf", "a simulation of Cooja"):
-        if tag == "transmitting_range":
-            range_m = _number(element.text, f"{content.name}, transmitting_range")
-        elif tag == "edge":
-            links.append((f"{content.name}, edge {len(links) + 1:,}", _texts(element)))
+        if tag == "radiomedium":
+            medium = element
         elif tag == "mote" and len(element):  # plugins have a list of bare mote numbers
             mote_count += 1
             where = f"{content.name}, mote {mote_count:,}"
@@ -30,16 +32,65 @@ def _read(content: Content) -> NetworkFile:
             draft.node(texts.get("id") or str(mote_count), where, None, _position(element, texts, where))
             # This frees the memory of a mote that has been read.
             element.clear()
-    for where, link in links:
-        a, b = (draft.end(link.get(end), f"{where}, {end}") for end in ("source", "radio"))
-        ratio = _number(link.get("ratio", "1"), f"{where}, ratio")
-        if not 0 <= ratio <= 1:
-            raise ScenarioError(f"{where}, ratio", f"{ratio:g}", "a share from 0 to 1", "not a share")
-        # A Cooja edge has one direction, from `source` to `radio`. The reverse ratio comes from its own edge.
-        draft.link(a, b, where, (ratio, 0.0))
-    return draft.finish(
-        "cooja", content.name, positions_only=not links, range_m=range_m if range_m > 0 else None
+    if medium is None:
+        return draft.finish("cooja", content.name, positions_only=True)
+    # The name of the medium's class comes after that of its package, which differs between versions.
+    name = (medium.text or "").strip().rpartition(".")[2]
+    if name == _GRAPH:
+        _add_edges(draft, medium, content.name)
+    elif name in BY_DISTANCE:
+        by_distance = BY_DISTANCE[name](Settings(_texts(medium), content.name))
+        if by_distance.range_m and by_distance.ratio_at is None:
+            return draft.finish("cooja", content.name, positions_only=True, range_m=by_distance.range_m)
+        _link_by_distance(draft, by_distance, content.name)
+        if draft.links:
+            draft.notes.append(f"each link has the delivery ratio that {name} gives its length")
+    else:
+        raise _unknown_medium(name, content.name)
+    draft.lists_links = True
+    if not draft.links:
+        draft.notes.append(f"the radio medium {name} links no motes")
+    return draft.finish("cooja", content.name)
+
+
+def _unknown_medium(name: str, file_name: str) -> ScenarioError:
+    cause = "it traces rays around obstacles" if name == "MRM" else "its model is unknown"
+    return ScenarioError(
+        f"{file_name}, radiomedium",
+        name[:60],
+        f"{', '.join((*BY_DISTANCE, _GRAPH))}; or delete <radiomedium> to read only the positions",
+        f"the losses of this medium cannot be converted, because {cause}",
     )
+
+
+def _add_edges(draft: Draft, medium: Any, file_name: str) -> None:
+    """Add the edges of a DirectedGraphMedium, each of which leads from `source` to `radio`. Raises ScenarioError."""
+    edges, unused = [_texts(part) for part in medium if local_name(part.tag) == "edge"], Unused()
+    for k, edge in enumerate(edges, 1):
+        where = f"{file_name}, edge {k:,}"
+        a, b = (draft.end(edge.get(end), f"{where}, {end}") for end in ("source", "radio"))
+        ratio = number_in(edge.get("ratio", "1"))
+        if ratio is None or not 0 <= ratio <= 1:
+            raise ScenarioError(f"{where}, ratio", edge["ratio"][:60], "a share from 0 to 1", "not a share")
+        draft.edge(a, b, {"pdr": ratio}, where, is_directed=True)
+        unused.link({"delay": None} if number_in(edge.get("delay")) else {})
+    if len({edge.get("channel", "-1") for edge in edges}) > 1:
+        draft.notes.append("the edges are for different channels: each direction has the mean of its ratios")
+    draft.notes += unused.notes()
+
+
+def _link_by_distance(draft: Draft, medium: Medium, file_name: str) -> None:
+    """Link the motes within the medium's range, with its delivery ratio in both directions. Raises ScenarioError."""
+    if not (medium.range_m and medium.ratio_at and draft.nodes):
+        return
+    draft.leave_out_unplaced(file_name)
+    motes = list(draft.nodes.values())
+    points = [(mote.x or 0.0, mote.y or 0.0, mote.z or 0.0) for mote in motes]
+    x, y, z = zip(*points, strict=True)
+    for i, j in linked_within(x, y, medium.range_m, z, most=MAX_LINKS):
+        # Rounding hides the last digits, in which the mathematical functions of platforms differ.
+        if ratio := round(medium.ratio_at(dist(points[i], points[j])), 5):
+            draft.link(motes[i].id, motes[j].id, file_name, (ratio, ratio))
 
 
 def _texts(element: Any) -> dict[str, str]:
