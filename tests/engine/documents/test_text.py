@@ -31,6 +31,20 @@ def test_windows_1252_is_decoded_with_a_note_about_the_guess():
 
 
 @pytest.mark.parametrize(
+    ("text", "encoding"),
+    [
+        ("source\ttarget\nMühle\tnode①\nµC\tÉvry\n", "utf-8"),
+        ("l’été;Évry\na;Ñandú\n", "utf-8"),
+        ("id;lat;lon\nÄÖÜ;48°19'4\"N;11°10'2\"E\n", "cp1252"),
+        ("source target\nÄÖÜ Mühle\n", "cp1252"),
+        ("id;lat;lon\nÄÖÜ;48°19'4\"N;11°10'2\"E\n", "utf-16-be"),
+    ],
+)
+def test_short_tables_that_do_not_resemble_prose_keep_their_letters(text, encoding):
+    assert decoded(text.encode(encoding), "x")[0] == text
+
+
+@pytest.mark.parametrize(
     ("data", "problem"),
     [
         (b"\x89PNG\r\n\x1a\n\x00", "binary data"),
@@ -40,8 +54,9 @@ def test_windows_1252_is_decoded_with_a_note_about_the_guess():
         (b"a b\0c d\n", "binary data"),
         (bytes(64), "binary data"),
         ("Grüße ".encode() + b"K\xfcche", "not UTF-8"),
-        (b"a \x81", "not UTF-8"),
-        ("a b".encode("utf-16")[:-1], "begins as UTF-16"),
+        (b"a \x81", "binary data, or text in an unknown encoding"),
+        (b"\xef\xbb\xbfK\xfcche M\xfchle", "not UTF-8"),
+        ("a b".encode("utf-16")[:-1], "binary data, or text in an unknown encoding"),
         (" \r\n".encode("utf-16"), "empty"),
         (b"a" * 1001, "too big"),
     ],

@@ -271,7 +271,7 @@ HOSTILE: list[tuple[bytes, str, str]] = [
     (b"\x1f\x8b\x08\x00abc", "x", "unpacked"),
     (b"PK\x03\x04abc", "x", "unpacked"),
     (b"a b\n\x81 \x8d\n", "x, byte 4", "UTF-8"),
-    ("a b\n".encode("utf-16")[:-1], "x, byte 8", "UTF-8"),
+    ("a b\n".encode("utf-16")[:-1], "x, byte 0", "UTF-8"),
     (b"x" * 50_000_000, "x", "5,000,000"),
     (XML + BOMB + b'<graphml><graph><node id="&b;"/></graph></graphml>', "x", "without entities"),
     (XML + b'<!DOCTYPE l [<!ENTITY a SYSTEM "file:///etc/hostname">]><graphml>&a;</graphml>', "x", "without entities"),
