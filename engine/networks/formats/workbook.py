@@ -1,13 +1,14 @@
 """Converts each sheet of an Excel workbook (.xlsx) to tab-separated text, which the reader for tables then parses.
 
-A workbook may have 20 sheets, 40 MB of uncompressed data, 5 million characters and 3 million XML elements, of which
-500,000 may be other than cell data.
+A workbook may have 20 sheets, 40 MB of uncompressed data, 5 million characters and 3 million XML elements.
+These limits do not bound openpyxl's time, so a server reads uploads in a process that it can end.
 """
 
 from __future__ import annotations
 
 import csv
 import io
+import warnings
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
@@ -16,7 +17,7 @@ from engine.documents.wording import one_of
 from engine.networks.formats import cells as cell_texts
 from engine.networks.formats.cells import TOTAL
 from engine.networks.formats.titles import columns_of
-from engine.networks.formats.workbook_parts import WAY_OUT, Parts
+from engine.networks.formats.workbook_archive import WAY_OUT, unpacked
 
 if TYPE_CHECKING:
     from engine.networks.formats.workbook_cells import Cells, Sheet, Workbook
@@ -59,24 +60,20 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
 
     Hidden sheets come last and without text, so that notes name them as left out.
 
-    Raises: ScenarioError for a workbook that is damaged, empty or too big inside, and where openpyxl is missing.
+    Raises: ScenarioError for a workbook that is damaged, empty or too big inside.
     """
-    try:
-        # openpyxl is slow to import, and the standalone HTML file lacks it.
-        import openpyxl  # noqa: F401
+    from engine.networks.formats.workbook_cells import TooManyCells, Workbook  # openpyxl is slow to import
 
-        from engine.networks.formats.workbook_cells import Workbook
-    except ImportError:
-        allowed = f"{WAY_OUT}; or Ringcast installed on your computer, which reads workbooks"
-        raise ScenarioError(
-            name, "xlsx", allowed, "this is an Excel workbook, which is not read here"
-        ) from None
     try:
-        book = Workbook(Parts(data, name, max_size))
-        sheets = _texts(book, name, max_size)
-    except ScenarioError:
+        # openpyxl warns about what it would lose if it saved the workbook.
+        with warnings.catch_warnings(action="ignore", category=UserWarning):
+            book = Workbook(unpacked(data, name, max_size), name)
+            sheets = _texts(book, name, max_size)
+    except TooManyCells:
+        raise _too_big(name, max_size) from None
+    except (ScenarioError, MemoryError):
         raise
-    except Exception as error:  # whatever zipfile, zlib, the XML parser or a wrong value raises
+    except Exception as error:  # whatever zipfile, zlib, the XML parser or openpyxl raises
         raise ScenarioError(name, type(error).__name__, WAY_OUT, "a damaged Excel workbook") from None
     hidden = {f"{_title(sheet)} (hidden)": "" for sheet in book.sheets if not sheet.is_visible}
     if not sheets:
@@ -99,24 +96,20 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
         raise ScenarioError(name, f"{len(book.sheets):,} sheets", allowed, "too many sheets")
     texts = Sheets()
     size = 0
-    for sheet in book.sheets:
-        if not sheet.is_visible:
-            continue
+    for sheet in (sheet for sheet in book.sheets if sheet.is_visible):
         out = io.StringIO()
         writer = csv.writer(out, delimiter="\t", lineterminator="\n")
-        sheet_cells = book.cells(sheet, cell_texts.UNCOMPUTED)
-        last_row = max(0, max(sheet_cells.rows, default=0))
-        # The size is checked before the rows are allocated, because a tiny file can name a huge row number.
-        # An empty row counts as one character.
-        size += last_row - sum(row_number > 0 for row_number in sheet_cells.rows)
-        _check_size(size, name, max_size)
+        sheet_cells = book.cells(sheet, max_size - size)
+        last_row = max(sheet_cells.rows, default=0)
+        size += last_row - len(sheet_cells.rows)  # an empty row counts as one character
         rows: list[Sequence[str]] = [()] * last_row
         for row_number, row in _rows(sheet_cells):
             cells = []
             for value in row:
                 text = "" if value is None else str(value)
                 size += len(text) + 1
-                _check_size(size, name, max_size)
+                if size > max_size:
+                    raise _too_big(name, max_size)
                 cells.append(" ".join(text.split()))
             if any(cells):
                 rows[row_number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
@@ -131,10 +124,9 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
     return texts
 
 
-def _check_size(size: int, name: str, max_size: int) -> None:
-    if size > max_size:
-        allowed = f"at most {max_size:,} characters in all sheets"
-        raise ScenarioError(name, f"more than {max_size:,} characters", allowed, "too big")
+def _too_big(name: str, max_size: int) -> ScenarioError:
+    allowed = f"at most {max_size:,} characters in all sheets"
+    return ScenarioError(name, f"more than {max_size:,} characters", allowed, "too big")
 
 
 def _title(sheet: Sheet) -> str:
@@ -144,8 +136,7 @@ def _title(sheet: Sheet) -> str:
 def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
     """Yield the number and the values of each row. A merged cell repeats in each of its rows that has other content."""
     merged: dict[int, tuple[int, object]] = {}  # by column: the last row and the value
-    for number in sorted(number for number in cells.rows if number > 0):
-        values = cells.rows[number]
+    for number, values in cells.rows.items():
         row = [values.get(column) for column in range(max(values) + 1)]
         # Drop the merged ranges that ended above this row, and copy the values of the others into it.
         if merged and any(value is not None for value in row):

@@ -2,7 +2,6 @@
 
 import csv
 import io
-import sys
 import zipfile
 from pathlib import Path
 
@@ -313,13 +312,6 @@ def test_an_oversized_or_damaged_workbook_is_refused():
         read(packed.getvalue(), max_size=20_000)
     with pytest.raises(ScenarioError, match="damaged Excel workbook"):
         read(workbook(links=LINKS)[:-30])
-
-
-def test_a_workbook_without_openpyxl_gives_an_error_that_suggests_csv(monkeypatch):
-    data = workbook(links=LINKS)
-    monkeypatch.setitem(sys.modules, "openpyxl", None)
-    with pytest.raises(ScenarioError, match=r"Excel workbook.*saved as CSV"):
-        read(data)
 
 
 def test_format_names_are_unique_and_the_manual_lists_them_all():

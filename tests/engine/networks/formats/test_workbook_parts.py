@@ -1,4 +1,4 @@
-"""Tests that the cells of workbooks are read as openpyxl reads them, and that the limits hold for every XML part."""
+"""Tests that workbooks are read within limits, also where openpyxl alone would refuse them."""
 
 import datetime
 import io
@@ -15,12 +15,10 @@ from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
-from engine.networks.formats import workbook_parts
 from engine.networks.formats.workbook import sheets_in
-from engine.networks.formats.workbook_cells import Workbook
-from engine.networks.formats.workbook_parts import Parts
 from tests.engine.networks.formats.test_units_and_workbooks import ENDS, changed, links, workbook
 
+MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"
 PLAIN = workbook([ENDS, ["a", "b"]])
 CELL = '<row r="9"><c r="A9" {}</c></row></sheetData>'
 
@@ -35,77 +33,80 @@ def with_part(data, path, content, method=zipfile.ZIP_DEFLATED):
     return out.getvalue()
 
 
-def assert_as_openpyxl(data):
-    """Assert that our workbook reader finds the same sheets and cell values as openpyxl."""
-    theirs = openpyxl.load_workbook(io.BytesIO(data), data_only=True).worksheets
-    book = Workbook(Parts(data, "x.xlsx", MAX_DOCUMENT))
-    assert [sheet.title for sheet in book.sheets] == [sheet.title for sheet in theirs]
-    for own, other in zip(book.sheets, theirs, strict=True):
-        rows = book.cells(own, None).rows
-        found = {(r, c + 1): repr(v) for r, row in rows.items() for c, v in row.items() if v is not None}
-        assert found == {
-            (c.row, c.column): repr(c.value) for row in other for c in row if c.value is not None
-        }
+def rows_in(data, sheet="new"):
+    """Return the cells of each row of a sheet that has content."""
+    lines = sheets_in(data, "x.xlsx", MAX_DOCUMENT)[sheet].splitlines()
+    return [line.strip("\t").split("\t") for line in lines if line]
+
+
+def with_strings(data, strings):
+    """Return the workbook with these XML elements as its shared strings."""
+    kind = "application/vnd.openxmlformats-officedocument.spreadsheetml.sharedStrings+xml"
+    data = changed(
+        data, "</Types>", f'<Override PartName="/xl/sharedStrings.xml" ContentType="{kind}"/></Types>'
+    )
+    return with_part(data, "xl/sharedStrings.xml", f'<x:sst xmlns:x="{MAIN}">{strings}</x:sst>')
 
 
 @pytest.mark.parametrize("iso", [False, True])
 @pytest.mark.parametrize("epoch", [WINDOWS_EPOCH, MAC_EPOCH])
-def test_the_workbook_reader_gives_the_same_values_as_openpyxl_for_every_cell_type(epoch, iso):
+def test_every_type_of_cell_keeps_its_value(epoch, iso):
     book, out = openpyxl.Workbook(iso_dates=iso), io.BytesIO()
     book.epoch, sheet = epoch, book.active
     moment = datetime.datetime.fromisoformat("2024-02-29 23:59:50")
     sheet.append([1, -2.5, 1e-30, 10**17, True, False, "ü <&> 節", " a\nb ", "007", "#N/A", None, "=1+1"])
     sheet.append([moment, moment.date(), moment.time(), datetime.timedelta(hours=50)])
     sheet["AB70"] = CellRichText("plain ", TextBlock(InlineFont(b=True), "bold"))
-    for column, code in enumerate(['0.0 "hops"', "d.m.yy", "[h]:mm", "0%", "[Red]0"], 1):
-        sheet.cell(4, column, 45_000.25).number_format = code
+    for column, code in enumerate(['0.0 "hops"', "[h]:mm", "0%", "[Red]0"], 1):
+        sheet.cell(4, column, 0.25).number_format = code
     book.create_chartsheet().add_chart(BarChart())
-    book.create_sheet("second").append(["x"])
     book.save(out)
-    assert_as_openpyxl(out.getvalue())
+    first, times, formatted, rich = rows_in(out.getvalue(), "Sheet")
+    assert first[:10] == ["1", "-2.5", "1e-30", "1e+17", "True", "False", "ü <&> 節", "a b", "007", "#N/A"]
+    assert first[10:] == ["", "=formula without a stored value"]
+    assert (times[0], times[1][:10], *times[2:]) == (str(moment), "2024-02-29", "23:59:50", "2 days, 2:00:00")
+    assert (formatted, rich) == (["0.25", "6:00:00", "0.25", "0.25"], ["plain bold"])
 
 
 @pytest.mark.parametrize(
-    "cell",
+    ("cell", "row"),
     [
-        't="inlineStr"><is><r><t>a</t></r><r><t>b</t></r><rPh sb="0" eb="1"><t>c</t></rPh></is>',
-        't="str"><f>A1</f><v>text</v>',
-        "><f>1+1</f><v>2</v></c><c><v>3E2</v>",
+        ('t="inlineStr"><is><r><t>a</t></r><r><t>b</t></r><rPh sb="0" eb="1"><t>c</t></rPh></is>', ["ab"]),
+        ('t="str"><f>A1</f><v>text</v>', ["text"]),
+        ('t="str"><f>A1</f><v></v></c><c><v>1</v>', ["1"]),
+        ('t="str"><f>A1</f>', ["=formula without a stored value"]),
+        ("><f>1+1</f><v>2</v></c><c><v>3E2</v>", ["2", "300.0"]),
     ],
 )
-def test_the_workbook_reader_agrees_with_openpyxl_on_inline_strings_and_formula_results(cell):
-    assert_as_openpyxl(changed(PLAIN, "</sheetData>", CELL.format(cell)))
+def test_inline_strings_and_the_results_of_formulas_are_read_beyond_the_declared_size(cell, row):
+    data = changed(workbook([["a"]]), "</sheetData>", CELL.format(cell))
+    assert rows_in(data) == [["a"], row]
 
 
 def test_shared_strings_are_read_with_any_xml_namespace_prefix():
-    strings = "<x:si><x:r><x:t>c</x:t></x:r><x:r><x:t>d</x:t></x:r><x:rPh><x:t>no</x:t></x:rPh></x:si>"
-    data = with_part(PLAIN, "xl/sharedStrings.xml", f"<x:sst>{strings * 4}</x:sst>")
-    data = changed(data, "</sheetData>", CELL.format('t="s"><v>1</v>'))
-    assert sheets_in(data, "x.xlsx", 10_000)["Sheet"].split() == ["cd"]
+    strings = "<x:si><x:r><x:t>c</x:t></x:r><x:r><x:t>d</x:t></x:r></x:si>"
+    data = changed(with_strings(workbook([]), strings * 4), "</sheetData>", CELL.format('t="s"><v>1</v>'))
+    assert rows_in(data) == [["cd"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("end", "element"),
+    ("old", "new"),
     [
-        ("</cellXfs>", "<xf/>"),
-        ("</fonts>", "<font/>"),
-        ("</sheets>", "<sheet/>"),
-        ("</workbook>", "<definedName/>"),
-        ("</Relationships>", "<a/>"),
-        ("</sheetData>", "<row/>"),
-        ("</row>", "<c/>"),
-        ("</worksheet>", "<col/>"),
+        ("</fills>", "<fill/></fills>"),
+        ("</fonts>", '<font><family val="34"/></font></fonts>'),
+        ("<sheetView ", '<sheetView synchVertical="1" '),
+        (
+            "</sheetData>",
+            '</sheetData><autoFilter ref="A1:B2"><filterColumn colId="0"><customFilters>'
+            '<customFilter operator="notEqual" val=" "/></customFilters></filterColumn></autoFilter>',
+        ),
+        (MAIN, "http://purl.oclc.org/ooxml/spreadsheetml/main"),
+        ("schemas.openxmlformats.org/officeDocument/2006/", "purl.oclc.org/ooxml/officeDocument/"),
     ],
+    ids=["fill", "font", "view", "filter", "strict cells", "strict relations"],
 )
-def test_the_xml_elements_of_every_workbook_part_count_towards_the_limit(monkeypatch, end, element):
-    data = changed(PLAIN, end, element * 2_000 + end)
-    assert links(data) == ["a~b"]
-    limit = "MOST_ELEMENTS" if element in ("<row/>", "<c/>") else "MOST_OTHER_ELEMENTS"
-    monkeypatch.setattr(workbook_parts, limit, 1_000)
-    assert links(PLAIN) == ["a~b"]
-    with pytest.raises(ScenarioError, match=r"x\.xlsx, part xl/.*too big"):
-        links(data)
+def test_unusual_styles_and_filters_and_strict_open_xml_do_not_hide_the_cells(old, new):
+    assert rows_in(changed(PLAIN, old, new)) == [ENDS, ["a", "b"]]
 
 
 @pytest.mark.slow
@@ -115,50 +116,37 @@ def test_a_workbook_with_millions_of_xml_elements_is_refused_before_parsing(path
         links(with_part(PLAIN, path, "not even XML" + "<si/>" * 3_000_001))
 
 
-@pytest.mark.parametrize("path", ["docProps/core.xml", "docProps/custom.xml", "[Content_Types].xml"])
+@pytest.mark.parametrize("path", ["docProps/core.xml", "docProps/custom.xml"])
 def test_workbook_parts_without_cell_values_are_not_parsed(path):
     assert links(with_part(PLAIN, path, "not even XML")) == ["a~b"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
-    ("content", "problem"),
-    [
-        ("<a>" * 300_000, "levels of nested"),
-        (f'<a b="{"A1 " * 400_000}"/>', "bytes in one XML element"),
-        ('<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "damaged"),
-        ("<si/>" * 1_100_000, "rows or strings"),
-        ("<row/>" * 1_100_000, "rows or strings"),
-        ("<a>", "damaged"),
-        ("", "damaged"),
-    ],
-    ids=["deep", "long", "entities", "strings", "rows", "cut", "empty"],
+    "content", ['<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "<a>", ""], ids=["entities", "cut", "empty"]
 )
-def test_oversized_or_damaged_xml_in_a_workbook_is_refused(content, problem):
-    with pytest.raises(ScenarioError, match=problem):
+def test_damaged_xml_in_a_workbook_is_refused(content):
+    with pytest.raises(ScenarioError, match="damaged"):
         links(with_part(PLAIN, "xl/styles.xml", content))
 
 
-def test_a_row_with_more_cells_than_a_sheet_has_columns_is_refused():
-    with pytest.raises(ScenarioError, match="damaged"):
-        links(changed(PLAIN, "</row>", "<c/>" * 20_000 + "</row>"))
-
-
-def test_a_workbook_part_counts_towards_the_size_limit_each_time_it_is_read():
-    sheets = "".join(f'<sheet name="{k}" r:id="rId3"/>' for k in range(15))
-    data = changed(workbook([ENDS, ["a", "b"]]), "</sheetData>", "</sheetData>" + " " * 20_000)
-    assert links(data, max_size=20_000) == ["a~b"]
-    with pytest.raises(ScenarioError, match="160,000 bytes when unpacked"):
-        links(changed(data, "</sheets>", f"{sheets}</sheets>"), max_size=20_000)
+def test_a_workbook_that_unpacks_to_too_many_bytes_is_refused():
+    with pytest.raises(ScenarioError, match="160,000 bytes in 1,000 parts when unpacked"):
+        links(with_part(PLAIN, "xl/styles.xml", " " * 160_000), max_size=20_000)
 
 
 @pytest.mark.parametrize(
-    "row", ['<row r="2000000000"><c/></row>', '<row><c t="s"><v>0</v></c></row>' * 20], ids=["far", "blank"]
+    "row",
+    [
+        '<row r="2000000000"><c/></row>',
+        '<row><c r="XFD1"/></row>' * 20,
+        '<row><c t="s"><v>0</v></c></row>' * 20,
+    ],
+    ids=["far", "wide", "blank"],
 )
 def test_empty_rows_and_blank_strings_count_towards_the_character_limit(row):
-    data = with_part(workbook([]), "xl/sharedStrings.xml", f"<sst><si><t>{' ' * 500_000}</t></si></sst>")
+    data = with_strings(workbook([]), f"<x:si><x:t>{' ' * 5_000}</x:t></x:si>")
     with pytest.raises(ScenarioError, match="characters in all sheets"):
-        links(changed(data, "</sheetData>", f"{row}</sheetData>"))
+        links(changed(data, "</sheetData>", f"{row}</sheetData>"), max_size=20_000)
 
 
 @pytest.mark.slow
