@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 from typing import Any
 
 from engine.core.errors import ScenarioError
@@ -19,6 +20,13 @@ from engine.documents.wording import path_of
 
 HUGE = 10_000
 """The size in bits from which an integer is rejected, because Python refuses to print very long integers."""
+_CAUSES = {
+    r"//|/\*|#": "JSON has no comments; remove this comment",
+    r"['‘’“”„]": 'text needs straight double quotes, as in "name"',
+    r"(True|False|None)\b": "write true, false and null in lower case",
+    r"\w++\s*+:": 'the name of a field needs double quotes, as in "name"',
+}
+"""The cause of a syntax error, by the text at its position."""
 
 
 class _WithRepeatedKey(dict[str, Any]):
@@ -67,9 +75,8 @@ def parse_json(
         excerpt = line[max(0, e.colno - 16) : e.colno + 15].strip()
         if may_have_secrets(text):
             excerpt = SECRET_TEXT
-        raise ScenarioError(
-            f"{what}, line {e.lineno}, column {e.colno}", excerpt, f"valid JSON ({e.msg})", "not JSON"
-        ) from None
+        where = f"{what}, line {e.lineno}, column {e.colno}"
+        raise ScenarioError(where, excerpt, f"valid JSON ({_cause(e)})", "not JSON") from None
     except RecursionError:
         raise _too_deep(what) from None
     except ValueError:
@@ -77,6 +84,19 @@ def parse_json(
         raise _too_long(what) from None
     check_tree(tree, what, finite=finite)
     return tree
+
+
+def _cause(error: json.JSONDecodeError) -> str:
+    """Return the cause of a syntax error. Python's message only says what it expected."""
+    before, rest = error.doc[: error.pos].rstrip(), error.doc[error.pos :]
+    # From Python 3.13 on, the position is that of the comma.
+    if closing := re.match(r"\s*+([}\]])" if before.endswith(",") else r",\s*+([}\]])", rest):
+        return f"remove the comma before {closing[1]}"
+    if not rest.strip():
+        return "the document ends too early; a closing bracket is missing"
+    if error.msg.startswith("Expecting ','") and rest[0] in '"{[':
+        return "a comma is missing before this"
+    return next((cause for pattern, cause in _CAUSES.items() if re.match(pattern, rest)), error.msg)
 
 
 def plain_tree(data: object, what: str = "scenario") -> Any:

@@ -14,6 +14,7 @@ from pydantic_core import ErrorDetails
 
 from engine.core.errors import ScenarioError
 from engine.documents import code
+from engine.documents.field_types import quotes_hint
 from engine.documents.json_reader import check_tree
 from engine.documents.wording import Loc, listed, nearest, path_of
 
@@ -67,7 +68,7 @@ def _ranked(
     if error_type in ("union_tag_invalid", "union_tag_not_found"):
         return 1, _wrong_tag(path, value, declaration)
     if error_type == "literal_error":
-        return 1, ScenarioError(path, value, str(ctx["expected"]).replace("'", '"'), "not a known value")
+        return 1, _wrong_literal(path, value, str(ctx["expected"]).replace("'", '"'))
     if error_type in ("too_long", "too_short"):
         low, high = ctx.get("min_length"), ctx.get("max_length")
         allowed = f"at most {high:,} entries" if high is not None else f"{low:,} or more entries"
@@ -75,6 +76,12 @@ def _ranked(
             path, f"{ctx['actual_length'] or 0:,} entries", allowed, error_type.replace("_", " ")
         )
     return 1, ScenarioError(path, value, allowed_by(declaration), _wrong_shape(value))
+
+
+def _wrong_literal(path: str, value: Any, allowed: str) -> ScenarioError:
+    """Return the error for a value that is not among the `allowed` values, which are listed as in JSON."""
+    hint = quotes_hint(value) if '"' not in allowed else ""
+    return ScenarioError(path, value, allowed, f"not a number{hint}" if hint else "not a known value")
 
 
 def _in_other_part(loc: Loc, annotation: Any) -> str | None:
