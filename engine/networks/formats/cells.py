@@ -58,7 +58,10 @@ FAILURE = re.compile(
 MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
 """The marks for a missing number, in lower case."""
 
-MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?|\d\d?:\d\d:\d\d(?:[.,]\d+)?")
+MOMENT = re.compile(
+    r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?:,? .*)?|\d{4}([-/.])\d\d?\2\d\d?(?:T|,? +)\d\d?:.*"
+    r"|\d{4}/\d\d/\d\d|\d\d?:\d\d(?::\d\d(?:[.,]\d+)?(?: ?(?:UTC|GMT|Z))?|(?::[\d.,]+)?\s?(?i:[ap]\.?m\.?))"
+)
 """A date or a time of day."""
 
 SEPARATOR = re.compile(r"[,;](?! ?[JS]r\b)")

@@ -1,19 +1,18 @@
-"""Reads a table's column of times: numbers in the unit that its name states, times of day, or ISO 8601 dates."""
+"""Reads a table's column of times: numbers in the unit that its name states, times of day, or dates."""
 
 import re
 from collections.abc import Callable, Sequence
-from datetime import UTC, datetime
 from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
+from engine.networks.formats.dates import DAY_S, cause_of_refusal, clock_in, date_in, duration_in
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.scales import stated_units
 from engine.networks.formats.titles import columns_of, word_and_unit
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
-DAY_S = 86_400
 _TIME = re.compile(
     rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_?(?:in_)?(?:{'|'.join(SECONDS)}))?"
 )
@@ -21,9 +20,7 @@ _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localda
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
 _TICKS_PER_S = 1_000_000  # of a clock that writes decimal seconds
-_DOTTED = re.compile(r"(\d\d)\.(\d\d)\.(\d{4})(.*)")
 _COMPACT_DATE = re.compile(r"(19|20)\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])")
-_CLOCK = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
 
 
 def time_column(titles: Sequence[str]) -> int | None:
@@ -64,6 +61,8 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     [0.0, 30.0]
     """
     cells = [row.cells[columns["time"]] for row in table.rows]
+    if "date" in columns:  # beside a date, `9:59` is no duration
+        cells = [re.sub(r"^\d\d?:\d\d$", r"\g<0>:00", cell) for cell in cells]
     parse = _parser_for(cells, table.title(columns["time"]))
     times, scale = _parsed(table, cells, parse), 1.0
     if parse is number_in:
@@ -71,9 +70,9 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
         # Numbers are kept as times of the run, unless even the earliest is beyond any run, as Unix times are.
         if min(times) * scale <= MAX_TIME_S:
             return [t * scale for t in times]
-    elif parse is _clock and "date" not in columns:
+    elif parse is clock_in and "date" not in columns:
         _check_midnight(table, cells, times, nodes, notes)
-    elif parse is _clock and _has_several_days(table, columns):
+    elif parse is clock_in and _has_several_days(table, columns):
         times = [day + t for day, t in zip(_days(table, columns["date"]), times, strict=True)]
     return _since_earliest(times, scale, cells, notes)
 
@@ -84,7 +83,7 @@ def _parser_for(cells: list[str], name: str) -> Callable[[str], float | None]:
         return date_in
     if number_in(cells[0]) is not None:
         return number_in
-    return _clock if _CLOCK.fullmatch(cells[0]) else date_in
+    return date_in if clock_in(cells[0]) is None else clock_in
 
 
 def _parsed(table: Table, cells: list[str], parse: Callable[[str], float | None]) -> list[float]:
@@ -93,7 +92,7 @@ def _parsed(table: Table, cells: list[str], parse: Callable[[str], float | None]
     for row, cell in zip(table.rows, cells, strict=True):
         if (t := parse(cell)) is None:
             allowed = "in all rows seconds such as 12.5, or 14:05:30, or 2024-03-01 14:05:30"
-            raise ScenarioError(table.where(row), cell[:60], allowed, "not a time")
+            raise ScenarioError(table.where(row), cell[:60], allowed, f"not a time{cause_of_refusal(cell)}")
         times.append(t)
     return times
 
@@ -130,7 +129,7 @@ def durations_in(table: Table, column: int, start: int, notes: list[str]) -> lis
     durations = []
     for row in table.rows:
         number = number_in(cell := row.cells[column])
-        seconds = _clock(cell) if number is None else number * scale
+        seconds = duration_in(cell) if number is None else number * scale
         if seconds is None or not 0 <= seconds < float("inf"):
             raise ScenarioError(
                 table.where(row), cell[:60], "0 or more seconds, or hh:mm:ss", "not a duration"
@@ -147,9 +146,8 @@ def _days(table: Table, column: int) -> list[float]:
     for row in table.rows:
         cell = row.cells[column]
         if (day := date_in(cell)) is None or day % DAY_S:
-            raise ScenarioError(
-                table.where(row), cell[:60], "year, month and day, such as 2024-03-01", "not a date"
-            )
+            allowed = "year, month and day, such as 2024-03-01"
+            raise ScenarioError(table.where(row), cell[:60], allowed, f"not a date{cause_of_refusal(cell)}")
         days.append(day)
     return days
 
@@ -237,26 +235,3 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
         "a column name such as time (ms), with s, ms, us, ns, min or h; or dates such as 2024-03-01 14:05:30"
     )
     raise ScenarioError(table.name, f"{first:.0f}"[:60], allowed, "unknown unit of time")
-
-
-def _clock(cell: str) -> float | None:
-    """Return the seconds in a time such as `14:05:30` or `2 days 03:00:00`, or None."""
-    match = _CLOCK.fullmatch(cell)
-    if not match:
-        return None
-    # The groups are the days, hours, minutes and seconds.
-    return (
-        int(match[1] or 0) * DAY_S
-        + int(match[2]) * 3600
-        + int(match[3]) * 60
-        + float(match[4].replace(",", "."))
-    )
-
-
-def date_in(cell: str) -> float | None:
-    """Return an ISO 8601 date, or a date such as `01.03.2024`, as seconds since 1970, or None."""
-    try:
-        moment = datetime.fromisoformat(_DOTTED.sub(r"\3-\2-\1\4", cell) if _DOTTED.match(cell) else cell)
-    except ValueError:
-        return None
-    return (moment.replace(tzinfo=moment.tzinfo or UTC) - datetime(1970, 1, 1, tzinfo=UTC)).total_seconds()

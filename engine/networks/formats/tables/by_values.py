@@ -19,7 +19,11 @@ from engine.networks.formats.tables.evidence import (
 )
 from engine.networks.formats.tables.first_row import may_be_header
 from engine.networks.formats.tables.link_readings import as_links, offered_links, possible_ends
-from engine.networks.formats.tables.positions import position_readings, untitled_columns
+from engine.networks.formats.tables.positions import (
+    offered_wide_positions,
+    position_readings,
+    untitled_columns,
+)
 from engine.networks.formats.tables.positions_or_links import places_or_links
 from engine.networks.formats.tables.preambles import begins_with_counts, two_tables
 from engine.networks.formats.titles import are_paired
@@ -36,7 +40,7 @@ def by_values(content: Content, table: Table) -> list[Reading]:
     """
     with_all_rows, count_rows = _of_rows(content, table), begins_with_counts(table)
     if content.header is not None or not (count_rows or _may_have_header(content, table, with_all_rows)):
-        return with_all_rows
+        return with_all_rows + offered_wide_positions(table)
     skipped_rows = count_rows or 1
     doubt = table.error(table.rows[0], "", f"ambiguous: {'counts' if count_rows else 'a header'} or a link")
     # The keys are values of `--header`: the last line that is skipped, or 0 to read all rows as data.

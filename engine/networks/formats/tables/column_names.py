@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 
 from engine.networks.formats.cells import MOMENT, NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
+from engine.networks.formats.coordinate_pairs import are_pairs
 from engine.networks.formats.parsed_table import PAIRS, Row
 from engine.networks.formats.tables.delimiters import BLANK
 from engine.networks.formats.titles import columns_of, is_neighbour, is_time, stem_of
@@ -167,11 +168,16 @@ def _describe_columns(cells: list[str], rows: list[list[str]]) -> bool:
     named_columns = [
         k for k, cell in enumerate(cells[:20]) if _is_word(cell) and cell.lower() not in NO_VALUE
     ]
-    if any(_has_only_numbers(rows, k) for k in named_columns):
+    if any(_has_only_numbers(rows, k) or _names_pairs(cells[k], rows, k) for k in named_columns):
         return True
     if any(is_time(name) and MOMENT.fullmatch(cell) for name, cell in zip(cells, rows[0], strict=False)):
         return True
     return {"id", "name"} <= columns_of(cells).keys() or is_neighbour(cells[1])
+
+
+def _names_pairs(name: str, rows: list[list[str]], k: int) -> bool:
+    """Whether a word stands above two coordinates in each cell."""
+    return not are_pairs([name]) and are_pairs(row[k] for row in rows if len(row) > k)
 
 
 def _has_only_numbers(rows: list[list[str]], k: int) -> bool:

@@ -6,6 +6,7 @@ Nothing is chosen here. `engine.networks.formats.choice` compares the readings, 
 import re
 
 from engine.networks.formats.attempt import Fit, Reading
+from engine.networks.formats.coordinate_pairs import column_of_pairs
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
     DATA,
@@ -107,9 +108,22 @@ def _without_known_names(content: Content, table: Table, matrix: Matrix | None) 
         return []
     if matrix and matrix.is_certain:
         return _as_matrix(table, matrix)
-    return _as_matrix(table, matrix) + (
-        by_unknown_header(table) if table.titles else by_values(content, table)
-    )
+    readings = by_unknown_header(table) if table.titles else by_values(content, table)
+    return _as_matrix(table, matrix) + _with_advice_on_pairs(table, readings)
+
+
+def _with_advice_on_pairs(table: Table, readings: list[Reading]) -> list[Reading]:
+    """Return the readings with the advice to split a column of coordinate pairs, unless other columns are evident links.
+
+    >>> show(readings_of(content('gate,"47.371, 8.541"', 'barn,"47.375, 8.546"'))[1:])
+    edgelist POSSIBLE
+    """
+    k = column_of_pairs(table)
+    if k is None or (k > 1 and any(reading.fit >= Fit.BY_VALUES for reading in readings)):
+        return readings
+    allowed = f"{table.title(k)} split into two columns, named latitude and longitude, or x and y"
+    advice = table.error(table.rows[0], allowed, "two coordinates in one cell")
+    return [r._replace(fit=Fit.POSSIBLE, doubt=advice) for r in (Reading(""), *readings)]
 
 
 def _has_pairs(table: Table) -> bool:

@@ -7,6 +7,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.choice import SeveralTables
+from engine.networks.formats.coordinate_pairs import split_coordinates
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Row, Table, alone, filled_down
 from engine.networks.formats.tables.extra_rows import (
@@ -65,7 +66,7 @@ def _read(content: Content) -> Table:
     cut_footers(table)
     cut_subtotals(table)
     _refuse_summary(table)
-    return table
+    return split_coordinates(table)
 
 
 def _cut_top(table: Table, rows: list[Row], chosen: int | None) -> None:

@@ -21,10 +21,10 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.networks.formats.cells import is_number
+from engine.networks.formats.dates import date_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.notes import Note
-from engine.networks.formats.times import date_in
 from engine.networks.formats.traces.k7_bursts import Measurement, record
 from engine.networks.formats.traces.recording import Recording
 
