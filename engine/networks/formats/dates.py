@@ -22,6 +22,7 @@ _TIME_OF_DAY = re.compile(rf"\d\d?:\d\d(?:{_SECONDS}|{_SECONDS}?{_HALF_OF_DAY}){
 _DURATION = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
 _CAUSES = {
     r"\d\d?([-/])\d\d?\1\d\d|\d\d?\.\d\d?\.\d\d\b": "the order of day and month differs between countries",
+    r"(?i)(\d\d?\W+)?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)": "write the month as a number",
     r"\d\d?:\d\d$": "it may be hours and minutes, or minutes and seconds",
     r".*:\d\d.* (?:(?!UTC|GMT)[A-Z]{3,5}|(?:UTC|GMT)[+-][\d:]+)$": "write the time zone as an offset, such as +01:00",
 }
