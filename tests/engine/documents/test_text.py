@@ -34,6 +34,10 @@ def test_windows_1252_is_decoded_with_a_note_about_the_guess():
     ("text", "encoding"),
     [
         ("source\ttarget\nMühle\tnode①\nµC\tÉvry\n", "utf-8"),
+        ("source,target\nДом,📡\n", "utf-8"),
+        ("id\tx\ty\nnode①\t0\t1\nÅre\t1\t1\n", "utf-8-sig"),
+        ("# coding: cp1252\nKüche Mühle\n", "utf-8"),
+        ("source;target\na;b\n", "utf-16-le"),
         ("l’été;Évry\na;Ñandú\n", "utf-8"),
         ("id;lat;lon\nÄÖÜ;48°19'4\"N;11°10'2\"E\n", "cp1252"),
         ("source target\nÄÖÜ Mühle\n", "cp1252"),
