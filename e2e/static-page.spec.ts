@@ -1,4 +1,5 @@
 /** Tests the standalone HTML file, which runs from the disk without a server. */
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
@@ -11,13 +12,17 @@ import {
   menuItem,
   onFastLink,
   openMesh,
+  openNetworks,
   openScenario,
+  setupPanel,
   speed,
   switchOff,
   until,
 } from './page.ts'
 import { expectHealed, sentence } from './story.ts'
 import { pause, play } from './time.ts'
+
+const WORKBOOK = new URL('../tests/released/2.1.0/files/links.xlsx', import.meta.url)
 
 /** Pauses the run, and returns its link from the # on. */
 async function share(page: Page): Promise<string> {
@@ -119,4 +124,25 @@ test('a student who copies a watched run simulates the copy in the browser @slow
   expect(await student.evaluate(() => window.ringcast.session)).not.toBe(session)
   await student.getByRole('button', { name: 'Back to watching' }).click()
   await student.waitForFunction((id) => window.ringcast?.session === id && window.ringcast.live, session)
+})
+
+test('the standalone HTML file reads a workbook, a table in Windows-1252 and times of day @slow', async ({
+  page,
+  staticHost,
+}) => {
+  await page.goto(staticHost.file)
+  await live(page)
+  await openNetworks(page)
+  await page.getByRole('button', { name: 'Open a file' }).click()
+  const panel = setupPanel(page)
+  const choose = (name: string, buffer: Buffer) =>
+    page.getByTestId('file').setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
+
+  await choose('links.xlsx', readFileSync(WORKBOOK))
+  await expect(panel.getByTestId('network-facts')).toContainText('4 nodes, 3 links')
+  await choose('rooms.csv', Buffer.from('source;target\nKüche;Mühle\n', 'latin1'))
+  await expect(panel.getByTestId('network-facts')).toContainText('2 nodes, 1 link')
+  await expect(panel).toContainText('read as Windows-1252')
+  await choose('walk.csv', Buffer.from('time,id,x,y\n2024/3/14 11:59 AM,a,0,0\n2024/3/14 12:01 PM,a,5,0\n'))
+  await expect(panel).toContainText('Its nodes move for 2 minutes')
 })
