@@ -102,3 +102,14 @@ class Refusal(Exception):
         self.retry_s = retry_s
         self.error = Problem(path=path, value=shown(value), allowed=allowed, message=message)
         super().__init__(message)
+
+    @classmethod
+    def of(cls, status: int, error: Problem, retry_s: int | None = None) -> "Refusal":
+        """Return the refusal that has this body."""
+        refusal = cls(status, error.path, "", error.allowed, error.message, retry_s)
+        refusal.error = error
+        return refusal
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """For pickle, by which a worker process returns an error."""
+        return Refusal.of, (self.status, self.error, self.retry_s)

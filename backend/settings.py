@@ -98,7 +98,7 @@ class Settings(BaseModel):
         False, description="whether each session runs in its own process; `ringcast serve` sets it"
     )
     session_mb: float = Field(
-        2_000.0, ge=200, description="megabytes of memory that the process of a session may use"
+        2_000.0, ge=200, description="megabytes of memory that the process of a session, or a worker, may use"
     )
     step_s: float = Field(
         20.0, gt=0, description="the time limit for one simulation step of a session, in seconds"
@@ -108,6 +108,11 @@ class Settings(BaseModel):
         gt=0,
         description="the time limit for a response from a session process, in seconds. Questions such as *Why?* are "
         "refused before this limit",
+    )
+    work_s: float = Field(
+        60.0,
+        gt=0,
+        description="the CPU time, in seconds, for a request that belongs to no session, such as an upload or a check",
     )
     max_nodes: int = Field(20_000, ge=1, description="the maximum number of nodes in a network")
     max_nodes_pairwise: int = Field(

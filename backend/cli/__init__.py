@@ -75,6 +75,8 @@ def _configure_process(argv: Sequence[str]) -> None:
     """Change the settings of the whole process, which only the `ringcast` command may do."""
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
+    if argv[:1] == ["serve"]:
+        gc.set_threshold(50_000, 2, 2)  # a server lives long, so its garbage must not pile up
     if argv[:1] in (["run"], ["link"]):
         gc.set_threshold(500_000)  # not before the program is loaded
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # no engine needs its threads

@@ -97,6 +97,7 @@ def create_app(
         from backend.http.session_processes.process_host import Players  # not importable in a browser
 
         state.session_host = players = Players(settings, store, app, host)
+        state.work = state.jobs.work = players.workers
         forward = players.forward
     # A request passes the guard, then (in the main server only) the repair of escaped links, the cookies and the
     # dispatcher, and then reaches its route.

@@ -16,6 +16,8 @@ __all__ = ["session_program"]
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
 
 os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
+# Arrow's own allocator reserves a gigabyte, which would count against the memory limit.
+os.environ["ARROW_DEFAULT_MEMORY_POOL"] = "system"
 import_module("numpy")  # the engine imports it late, which would be half of the start of each session
 
 # Fusing reads the handlers' source, which would be a third of opening a link. Other protocols share most of this work.

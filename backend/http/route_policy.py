@@ -22,12 +22,12 @@ from backend.live.hosting.slots import VISITOR, Visitor
 class Where(Enum):
     """The process that handles a route, if sessions run in session processes."""
 
-    SERVER = "the server's own"
-    SHARED = "one that all requests with a heavy document share"
+    SERVER = "the server's own, which leaves all work that grows with the input to `State.work`"
+    WORKER = "a worker, which has only this request, and limits of time and memory"
     NEW_SESSION = "a new one, which keeps the session that it makes"
     NEW_COPY = "a new one with the lowest priority, which keeps the copy that it makes"
     SESSION = "that of the session `{id}`, which is woken for it"
-    SESSION_OR_DISK = "that of the session `{id}`; the server's own while its run is on disk"
+    SESSION_OR_DISK = "that of the session `{id}`; a worker while its run is on disk"
 
 
 class Cost(Enum):

@@ -3,21 +3,23 @@
 import asyncio
 import secrets
 import time
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Annotated, Any
 
 from fastapi import Depends
 from starlette.requests import HTTPConnection
 
-from backend.catalogue.networks import BuiltinNetwork
 from backend.http.preview import Card
 from backend.http.rate_limits import Rates
 from backend.http.static_files import StaticFiles
 from backend.jobs.jobs import Jobs
 from backend.live.hosting.in_process_host import Sessions
 from backend.live.hosting.session_host import SessionHost
+from backend.live.hosting.slots import NOBODY, VISITOR
 from backend.settings import Settings
 from backend.storage.store import Store
+from backend.system.work import Work
 
 
 @dataclass
@@ -36,6 +38,8 @@ class State:
     jobs: Jobs
     host: str
     """Where the server listens."""
+    work: Work = field(default_factory=Work)
+    """Runs all functions whose cost depends on a visitor's input, for the routes of the main process."""
     started: float = field(default_factory=time.monotonic)
     operator_key: str = field(default_factory=secrets.token_urlsafe)
     """A request with this key may end any session or sweep. `ringcast serve` writes it into the data folder."""
@@ -46,8 +50,20 @@ class State:
     """The content security policy of each HTML file under /page/, by name. It is empty until that folder is written."""
     writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
     files: StaticFiles = field(default_factory=StaticFiles)
-    networks: dict[str, BuiltinNetwork] = field(default_factory=dict)
-    """The built-in networks that have been requested, at their default ranges."""
+    answers: dict[tuple[str, str], bytes] = field(default_factory=dict)
+    """The JSON of the requested lessons, counterexamples and built-in networks, by kind and name."""
+
+    async def answer_once(
+        self, kind: str, name: str, compute: Callable[..., bytes], *arguments: Any
+    ) -> bytes:
+        """Return an entry of `answers`, which a worker computes if it is missing. `compute` must refuse unknown names."""
+        async with self.session_host.lock_of(f"{kind} {name}"):  # a class asks at the same moment
+            if (kind, name) not in self.answers:
+                VISITOR.set(
+                    NOBODY
+                )  # all wait for this answer, so it must not queue behind one visitor's work
+                self.answers[kind, name] = await self.work.call(compute, *arguments)
+        return self.answers[kind, name]
 
     async def close(self) -> None:
         """Put all sessions on disk, and end all other processes."""

@@ -18,6 +18,7 @@ from typing import Any, NoReturn
 
 from backend.http.app import create_app, state_of
 from backend.http.inside import MessageServer
+from backend.http.session_processes.calls import carry_out
 from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.settings import Settings
 from backend.system.priority import lower_priority
@@ -122,7 +123,7 @@ class Player:
         """Carry out one message from the main server, given its name and arguments.
 
         `request` is an HTTP request, and `abandon` says that its client has gone. `open`, `receive` and `close` are events
-        of a WebSocket, whose id comes first.
+        of a WebSocket, whose id comes first. `call` calls a function in a worker.
         `sent` acknowledges a forwarded WebSocket message. `stop` and `park` save the session, and `ping` gets the status.
         """
         match name:
@@ -137,12 +138,21 @@ class Player:
                 self._begin_to_stop()
             case "park":
                 self._parking = asyncio.ensure_future(self._park(*arguments))
+            case "call":
+                self._calling = asyncio.ensure_future(self._call(*arguments))
             case "lower-priority":
                 # The writer keeps its priority, because all other sessions wait while it holds the database's lock.
                 self._sessions.saving.start()
                 lower_priority()
             case "ping":
                 self._report()
+
+    async def _call(self, id: int, call: bytes) -> None:
+        """Call a function in a thread, so that pings are still answered, and answer the request `id` with its outcome."""
+        try:
+            self._reply(id, "response", await asyncio.to_thread(carry_out, call), 200, {})
+        except (MemoryError, RuntimeError):  # the latter if there is no memory for a thread
+            os._exit(EXIT_NO_MEMORY)
 
     async def _park(self, id: int) -> None:
         """Save the session to disk and unload it. Answer the request `id` with 200, or with 503 if the write failed."""

@@ -8,7 +8,7 @@ A request for a range gets the uncompressed file.
 import asyncio
 import gzip
 import re
-from collections.abc import AsyncIterator, Callable, Hashable, Mapping
+from collections.abc import AsyncIterator, Callable, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -48,14 +48,15 @@ def compress(content: bytes) -> bytes:
     return gzip.compress(content, compresslevel=6, mtime=0)
 
 
-def in_chunks(request: Request, content: bytes, headers: Mapping[str, str]) -> Response:
-    """Return a response that streams the content. One write would copy it all into each slow connection's buffer."""
+def in_chunks(request: Request, parts: Sequence[bytes], headers: Mapping[str, str]) -> Response:
+    """Return a response that streams these parts. One write would copy them all into each slow connection's buffer."""
 
     async def chunks() -> AsyncIterator[bytes]:
-        for start in range(0, 0 if request.method == "HEAD" else len(content), CHUNK_BYTES):
-            yield content[start : start + CHUNK_BYTES]
+        for part in () if request.method == "HEAD" else parts:
+            for start in range(0, len(part), CHUNK_BYTES):
+                yield part[start : start + CHUNK_BYTES]
 
-    return StreamingResponse(chunks(), headers={**headers, "content-length": str(len(content))})
+    return StreamingResponse(chunks(), headers={**headers, "content-length": str(sum(map(len, parts)))})
 
 
 class StaticFiles:
@@ -99,7 +100,9 @@ class StaticFiles:
             response_headers["content-encoding"] = "gzip"
         key = (str(path).casefold(), stat.st_ino, etag)  # some file systems accept any letter case
         return in_chunks(
-            request, await self._cached(key, partial(_content, path, root_path, compressed)), response_headers
+            request,
+            [await self._cached(key, partial(_content, path, root_path, compressed))],
+            response_headers,
         )
 
     async def _cached(self, key: Hashable, make: Callable[[], bytes]) -> bytes:

@@ -1,15 +1,22 @@
-"""Queues expensive requests, so that many browsers behind one address delay others no more than one script does."""
+"""Queues expensive requests, so that neither one visitor nor many browsers behind one address can starve the others."""
 
 import asyncio
 import heapq
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from itertools import count
 from weakref import WeakValueDictionary
 
 from starlette.types import Scope
 
+from backend.errors import Refusal
 from backend.http.rate_limits import BROWSER, networks_of
+from backend.live.hosting.slots import VISITOR, Visitor
+from backend.system import awake
+
+PER_VISITOR, PER_ADDRESS, IN_ALL = 2, 6, 8
+"""The most `Places` that one visitor, one address and all visitors hold at a time."""
+RETRY_S = 5
 
 
 class PrioritySemaphore:
@@ -63,4 +70,36 @@ class Turns:
         )
         # The browser id is the rank. Ids sort by age, so the oldest browser is admitted first.
         async with browser_semaphore.place(id), address_semaphore.place(id):
+            yield
+
+
+class Places:
+    """Shares a few workers among the visitors, who take turns. A request waits for at most `most_s` seconds."""
+
+    def __init__(self, most_s: float) -> None:
+        self.most_s = most_s
+        self._all = asyncio.Semaphore(IN_ALL)
+        self._shares: WeakValueDictionary[Visitor | str, asyncio.Semaphore] = WeakValueDictionary()
+
+    @asynccontextmanager
+    async def place(self) -> AsyncIterator[None]:
+        """Hold a place for the visitor of this request during the `async with` block. Raises Refusal."""
+        visitor = VISITOR.get()
+        # A visitor's further requests wait at the first semaphore, so they do not lengthen the others' queues.
+        semaphores = (
+            self._shares.setdefault(visitor, asyncio.Semaphore(PER_VISITOR)),
+            self._shares.setdefault(visitor.address, asyncio.Semaphore(PER_ADDRESS)),
+            self._all,
+        )
+        async with AsyncExitStack() as held:
+            try:
+                async with awake.timeout(self.most_s):
+                    for semaphore in semaphores:
+                        await held.enter_async_context(semaphore)
+            except TimeoutError:
+                message, allowed = (
+                    "the server is busy with other large requests",
+                    "another attempt in a few seconds",
+                )
+                raise Refusal(503, "server", None, allowed, message, RETRY_S) from None
             yield

@@ -4,11 +4,9 @@ Only the interpreted engine is used, since it can stop at any time and needs no 
 faster the compiled engine is; it is about the same on all machines.
 """
 
-import asyncio
 import re
 import time
 from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any
 
@@ -37,9 +35,6 @@ START_S = 8.0
 """The time that the batch process takes to start."""
 
 LONG_S = 3_600.0
-TIMEOUT_S = 2.5
-"""If sampling takes longer than this, the estimate is returned without a duration."""
-_thread = ThreadPoolExecutor(1, "sweeps-estimating")
 
 
 @dataclass
@@ -52,11 +47,6 @@ class Sample:
     can_compile: bool = True
     warnings: Sequence[RunWarning] = ()
     """The warnings that the run has at its start."""
-
-
-def megabytes(sweep: Sweep) -> float:
-    """Return the approximate size of the sweep's results in MB."""
-    return disk_bytes(sweep) / 1e6
 
 
 def sample_runs(sweep: Sweep) -> list[int]:
@@ -138,15 +128,10 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
     return answer
 
 
-async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
-    """Run `estimate` in a worker thread. After TIMEOUT_S, return an estimate without a duration."""
-    task = asyncio.get_running_loop().run_in_executor(_thread, estimate, sweep, master, warm)
-    try:
-        async with asyncio.timeout(TIMEOUT_S):
-            return await task
-    except TimeoutError:
-        warning = "Setting up a single run takes so long that the total time cannot be estimated."
-        return _answer(sweep, master, method_of(sweep)[0], None, [warning])
+def without_samples(sweep: Sweep, master: str) -> SweepEstimate:
+    """Return the estimate for a sweep whose sample runs exceed a limit. It has no duration."""
+    warning = "A single run needs so much time or memory that the total time cannot be estimated."
+    return _answer(sweep, master, method_of(sweep)[0], None, [warning])
 
 
 def _answer(
@@ -157,7 +142,7 @@ def _answer(
         runs=sweep.runs,
         points=sweep.points,
         seconds=seconds,
-        disk_mb=float(f"{megabytes(sweep):.2g}"),
+        disk_mb=float(f"{disk_bytes(sweep) / 1e6:.2g}"),
         method=method,
         workers=workers_of(master),
         metrics=list(sweep.metrics),

@@ -1,4 +1,4 @@
-"""Creates, reads and deletes the result folders of the server's sweeps. Functions block, so call them in worker threads."""
+"""Creates, reads and deletes the folders of the server's sweeps. Functions block; call those that parse in workers."""
 
 import json
 import logging
@@ -11,6 +11,7 @@ from pathlib import Path
 
 from backend.errors import Refusal
 from backend.jobs.earlier import current_summary, has_old_summary, is_abandoned
+from backend.jobs.submission import Submission
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
@@ -35,8 +36,19 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
         raise OSError(f"{root / id}: {error.problem}") from None
 
 
-def first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
-    """Return the first of these ids whose sweep differs from `sweep` only by having fewer repetitions."""
+def make_for(root: Path, id: str, submission: Submission) -> None:
+    """Like `make`, for a sweep that is not loaded."""
+    make(root, id, submission.sweep())
+
+
+def check_plugins(root: Path, id: str) -> None:
+    """Raise ScenarioError unless the plug-ins of a sweep are loaded as they were."""
+    sweep_of(root, id).check_plugins()
+
+
+def first_extended(root: Path, ids: list[str], submission: Submission) -> str | None:
+    """Return the first of these ids whose sweep differs from the submitted sweep only by having fewer repetitions."""
+    sweep = submission.sweep()
     for id in ids:
         with suppress(OSError, ScenarioError):
             if extension.extends(sweep, sweep_of(root, id)):
@@ -179,6 +191,16 @@ def read_summary(root: Path, id: str) -> bytes | None:
         return _converted_summary(folder.path, checksum(data))
     _check_summary(folder.path, checksum(data))
     return data
+
+
+def summary_to_send(root: Path, id: str) -> bytes | Path | None:
+    """Like `read_summary`, but return the path of the file instead if it can be sent as it is."""
+    folder, data = Folder(root / id), read_summary(root, id)
+    return (
+        data
+        if data is None or is_abandoned(folder) or has_old_summary(folder)
+        else root / id / "summary.json"
+    )
 
 
 @lru_cache(maxsize=16)

@@ -6,10 +6,10 @@ import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from backend.jobs.submission import Submission
 from backend.jobs.table import Entry
 from backend.jobs.worker_process import Progress
 from engine import ENGINE_VERSION
-from engine.sweeps import Sweep
 from engine.sweeps.versions import is_other_engine
 
 ENDED = ("done", "failed", "cancelled")
@@ -34,9 +34,11 @@ class SweepJob:
         self._watchers: set[asyncio.Event] = set()
 
     @classmethod
-    def new(cls, id: str, sweep: Sweep, mb: float, now: float, owner: str) -> SweepJob:
-        """Create the queued job of a new sweep, which has no folder yet. `mb` is the estimated size of its results."""
-        job = cls(Entry(id, sweep.name, "queued", now, now, sweep.runs, sweep.points, mb=mb, owner=owner))
+    def new(cls, id: str, sweep: Submission, now: float, owner: str) -> SweepJob:
+        """Create the queued job of a new sweep, which has no folder yet."""
+        job = cls(
+            Entry(id, sweep.name, "queued", now, now, sweep.runs, sweep.points, mb=sweep.mb, owner=owner)
+        )
         job.has_folder = False
         return job
 

@@ -1,7 +1,7 @@
 """Manages all sweeps of one server: submits, resumes, cancels and deletes them, and saves their states.
 
-Sweeps live in memory, on the event loop. Threads read and write files and the database. A new server queues the jobs that
-were running when the last one stopped, unless another engine version began them.
+Sweeps live in memory, on the event loop. Threads use the database and the disk, and workers parse documents and results.
+A new server queues the jobs that were running when the last one stopped, unless another engine version began them.
 `backend.jobs.scheduler` explains how jobs run.
 """
 
@@ -10,10 +10,10 @@ import logging
 import secrets
 import sqlite3
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import asynccontextmanager, contextmanager, suppress
 from datetime import UTC, datetime
-from importlib import import_module
 from typing import Any, TypeVar
 
 from backend.errors import Refusal
@@ -22,11 +22,12 @@ from backend.jobs.job import SweepJob
 from backend.jobs.limits import check_disk, check_queue, check_spark, check_sweeps
 from backend.jobs.scheduler import Scheduler
 from backend.jobs.schemas import Job
+from backend.jobs.submission import Submission
 from backend.jobs.table import Entry, Table
 from backend.settings import Settings
 from backend.storage.store import Store
+from backend.system.work import OverLimit, Work
 from engine.documents.field_types import as_printable
-from engine.sweeps import Sweep, sweep_id
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.versions import other_engine
 
@@ -47,6 +48,7 @@ class Jobs:
         self.all: dict[str, SweepJob] = {}
         self.scheduler = Scheduler(settings, self.root, self.all, command)
         self.closing = False
+        self.work = Work()
         self._table = Table(store)
         self._database = ThreadPoolExecutor(1, "sweeps-database")
         self._readers = ThreadPoolExecutor(2, "sweeps-reading")
@@ -125,13 +127,33 @@ class Jobs:
                 job.unsaved = True
 
     async def read(self, id: str, reader: Callable[..., T], *args: Any) -> T:
-        """Return `reader(root, id, *args)`, called in a worker thread. Raises Refusal if there is no such sweep.
+        """Return `reader(root, id, *args)`, called in a worker. Raises Refusal if there is no such sweep."""
+        with self._reading(id):
+            return await self.work.call(reader, self.root, id, *args)
+
+    async def peek(self, id: str, reader: Callable[..., T]) -> T:
+        """Like `read`, but in a thread, for a reader that parses nothing."""
+        with self._reading(id):
+            return await self._in_thread(self._readers, reader, self.root, id)
+
+    @asynccontextmanager
+    async def export(
+        self, id: str, exporter: Callable[..., Iterator[bytes]], *args: Any
+    ) -> AsyncIterator[AsyncIterator[bytes]]:
+        """Like `read`, but yield the parts of a download."""
+        with self._reading(id):
+            async with self.work.stream(exporter, self.root, id, *args) as parts:
+                yield parts
+
+    @contextmanager
+    def _reading(self, id: str) -> Iterator[None]:
+        """Handle the errors of reading a sweep's folder. Raises Refusal if there is no such sweep.
 
         If a file of a finished sweep is damaged, the sweep is marked as failed, so that resuming can repair it.
         """
         job = self.find(id)
         try:
-            return await self._in_thread(self._readers, reader, self.root, id, *args)
+            yield
         except DamagedFile as error:
             if job.entry.state == "done" and not job.outdated:  # only a failed sweep can be resumed
                 self.scheduler.set_state(job, "failed", f"{error.problem}; resume the sweep to repair it")
@@ -195,10 +217,10 @@ class Jobs:
 
     # --- requests
 
-    async def submit(self, sweep: Sweep, mb: float, owner: str) -> tuple[SweepJob, bool]:
+    async def submit(self, sweep: Submission, owner: str) -> tuple[SweepJob, bool]:
         """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
 
-        `mb` is the estimated size of its results in megabytes, and `owner` is the id of the visitor who submits it.
+        `owner` is the id of the visitor who submits it.
         If the sweep only has more repetitions than another sweep, it gets a copy of that sweep's finished runs. The other
         sweep stays as it is, because it may belong to another visitor, and links to it must keep working.
         Raises Refusal if the sweep would exceed a limit.
@@ -208,30 +230,33 @@ class Jobs:
             return self.all[id], False
         self._check_counts()
         smaller_sweep = await self._extended_by(sweep)
-        await self._check_disk(mb + (smaller_sweep.mb if smaller_sweep else 0))
+        await self._check_disk(sweep.mb + (smaller_sweep.mb if smaller_sweep else 0))
         if id in self.all:  # somebody submitted the same sweep meanwhile
             return self.all[id], False
         self._check_counts()
-        job = self.all[id] = SweepJob.new(id, sweep, mb, time.time(), owner)
+        job = self.all[id] = SweepJob.new(id, sweep, time.time(), owner)
         try:
-            await self._in_thread(self._database, folders.make, self.root, id, sweep)
+            await self.work.call(folders.make_for, self.root, id, sweep)
             await self._in_thread(self._database, self._table.save, job.entry)
         except (OSError, sqlite3.Error) as error:
             self.all.pop(id, None)
             raise Refusal(503, "disk", str(self.root), "room on the disk", str(error), retry_s=60) from None
+        except Exception:  # such as a busy server
+            self.all.pop(id, None)
+            raise
         if smaller_sweep:
-            await self._in_thread(self._readers, folders.copy_rows, self.root, smaller_sweep.id, id)
+            with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
+                await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id)
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)
-        self._readers.submit(import_module, "backend.jobs.parquet")  # so that the first results come sooner
         job.has_folder = True
         # Unless the job was cancelled meanwhile, set its state again, which wakes the scheduler and notifies the watchers.
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "queued")
         return job, True
 
-    async def _extended_by(self, sweep: Sweep) -> Entry | None:
+    async def _extended_by(self, sweep: Submission) -> Entry | None:
         """Return a stored sweep whose runs `sweep` can reuse, because it differs only by having fewer repetitions.
 
         Of several such sweeps, choose the sweep with the most finished runs. Return None if there is no such sweep.
@@ -242,15 +267,15 @@ class Jobs:
             if not job.outdated and (job.entry.name, job.entry.points) == (sweep.name, sweep.points)
         }
         ids = sorted(similar, key=lambda id: -similar[id].done)
-        extended_id = await self._in_thread(self._readers, folders.first_extended, self.root, ids, sweep)
+        extended_id = await self.work.call(folders.first_extended, self.root, ids, sweep) if ids else None
         return similar[extended_id] if extended_id else None
 
-    def _id_of(self, sweep: Sweep) -> str:
+    def _id_of(self, sweep: Submission) -> str:
         """Return the id under which a submitted sweep is stored, which is normally the hash of its document.
 
         If results of another engine version have that id already, the current engine version is appended.
         """
-        document_hash = sweep_id(sweep)
+        document_hash = sweep.hash
         for id, job in self.all.items():
             if folders.document_id(id) == document_hash and not job.outdated:
                 return id
@@ -266,7 +291,7 @@ class Jobs:
             if job.outdated:
                 allowed = "starting its document again as a new sweep; the old results stay readable"
                 raise Refusal(409, "sweep", id, allowed, other_engine(job.engine))
-            (await self.read(id, folders.sweep_of)).check_plugins()
+            await self.read(id, folders.check_plugins)
             check_spark()
             check_queue(self.settings, len(self.scheduler.queue()))
             await self._check_disk(job.expected_mb)

@@ -1,8 +1,6 @@
 """Enforces the server's limits on the size of a sweep, the number of sweeps, and their disk space."""
 
-import asyncio
 from collections.abc import Mapping
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from backend.errors import Refusal
@@ -14,23 +12,10 @@ from engine.networks.node_count import node_count
 from engine.sweeps import Sweep, load_sweep
 from engine.sweeps.pair_limit import check_pairs
 
-CHECK_TIMEOUT_S = 10.0
-_threads = ThreadPoolExecutor(2, "sweeps-checking")
 
-
-async def load_within_limits(document: Mapping[str, Any], settings: Settings) -> Sweep:
-    """Parse a sweep document from a client in a worker thread, and check it against the server's limits.
-
-    Raises: ScenarioError if it is wrong or too big for this server, Refusal if checking it takes too long.
-    """
-    loop = asyncio.get_running_loop()
-    try:
-        async with asyncio.timeout(CHECK_TIMEOUT_S):
-            sweep = await loop.run_in_executor(_threads, load_sweep, document)
-    except TimeoutError:
-        allowed = "a smaller base scenario, shorter lists, or another attempt later"
-        message = f"checking it takes more than {CHECK_TIMEOUT_S:g} s"
-        raise Refusal(503, "body", None, allowed, message, retry_s=10) from None
+def load_within_limits(document: Mapping[str, Any], settings: Settings) -> Sweep:
+    """Load a client's sweep document. Raises ScenarioError if it is wrong or too big for this server."""
+    sweep = load_sweep(document)
     if sweep.runs > settings.max_sweep_runs:
         allowed = f"at most {settings.max_sweep_runs:,} runs on this server: fewer values or repetitions"
         raise ScenarioError("runs", sweep.runs, allowed, "too many runs")

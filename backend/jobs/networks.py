@@ -1,4 +1,4 @@
-"""Builds the network of one run of a sweep, with the data for a small drawing. Call it in worker threads."""
+"""Builds the network of one run of a sweep, with the data for a small drawing. Call it in a worker."""
 
 from contextlib import suppress
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Reads single runs, failures and exports from the result folder of a sweep. Call these functions in worker threads.
+"""Reads single runs, failures and exports from the result folder of a sweep. Call these functions in workers.
 
 Chunks are numbered in the order of their runs, and the plan gives the runs of each chunk, so no search is necessary.
 """

@@ -22,9 +22,9 @@ from backend.jobs import worker_process
 from backend.jobs.folders import MB
 from backend.jobs.job import SweepJob
 from backend.jobs.schemas import SweepState
+from backend.jobs.submission import Submission
 from backend.jobs.worker_process import WorkerProcess
 from backend.settings import Settings
-from engine.sweeps import Sweep
 
 log = logging.getLogger("ringcast")
 
@@ -56,7 +56,7 @@ class Scheduler:
         )
         self._wanted_until = 0.0  # somebody may start a sweep until then; monotonic clock
         self._disk_checked_at = 0.0
-        self._sweep_to_load: Sweep | None = None
+        self._sweep_to_load: Submission | None = None
         self._loaded: set[str] = set()  # the code that the process has loaded
         self._failed_starts = 0
         self._retry_at = 0.0
@@ -99,7 +99,7 @@ class Scheduler:
 
     # --- requests
 
-    def prepare(self, sweep: Sweep | None = None) -> None:
+    def prepare(self, sweep: Submission | None = None) -> None:
         """Start the batch process for a sweep that somebody may start soon, and load the sweep's code if it is known."""
         self._wanted_until = time.monotonic() + self.settings.sweeps_idle_s
         self._sweep_to_load = sweep or self._sweep_to_load
@@ -239,13 +239,9 @@ class Scheduler:
     def _load_code(self) -> None:
         """Tell the batch process to load the code of the sweep that was last passed to `prepare`, unless it has already."""
         sweep, self._sweep_to_load = self._sweep_to_load, None
-        if sweep is None:
-            return
-        # Compiling may pay for a sweep with twice the runs, although it did not pay before.
-        code_key = f"{sweep.method} {sweep.runs.bit_length()} {[spec.name for spec in sweep.protocols]}"
-        if code_key not in self._loaded:
-            self._loaded.add(code_key)
-            self.worker.send(do="warm", sweep=sweep.plain)
+        if sweep is not None and sweep.code not in self._loaded:
+            self._loaded.add(sweep.code)
+            self.worker.send_json(b'{"do":"warm","sweep":%b}' % sweep.text)
 
     def _start_jobs(self) -> None:
         """Send queued jobs to the batch process in order, up to the limit. A job that has seen a crash runs alone."""

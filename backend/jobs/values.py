@@ -1,9 +1,7 @@
 """Answers a form's questions about a sweep: which values of an axis can be simulated, and which values are automatic."""
 
-import asyncio
 import time
 from collections.abc import Mapping
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from backend.jobs.limits import check_nodes
@@ -17,32 +15,12 @@ from engine.sweeps.checks import sampled_points
 from engine.sweeps.forecast import foreseen_values
 
 TIME_S = 3.0
-"""The time allowed for trying values. The values that remain after it are not tried."""
-TIMEOUT_S = 6.0
-_thread = ThreadPoolExecutor(1, "sweeps-values")
+"""The CPU time allowed for trying values. The values that remain after it are not tried."""
+MOST_VALUES = 1_000
 
 
-async def try_values(document: Mapping[str, Any], path: str, settings: Settings) -> SweepValues:
-    """Return, for each value of the axis at `path`, why no run can start with it, or None. Raises ScenarioError."""
-    running = asyncio.get_running_loop().run_in_executor(_thread, _try_values, document, path, settings)
-    try:
-        async with asyncio.timeout(TIMEOUT_S):
-            return SweepValues(problems=await running)
-    except TimeoutError:
-        return SweepValues(problems=[])
-
-
-async def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutomatic:
-    """Return the automatic values of a few runs, or no values after TIMEOUT_S. Raises ScenarioError."""
-    running = asyncio.get_running_loop().run_in_executor(_thread, _automatic_of, document, settings)
-    try:
-        async with asyncio.timeout(TIMEOUT_S):
-            return SweepAutomatic(values=await running)
-    except TimeoutError:
-        return SweepAutomatic(values={})
-
-
-def _automatic_of(document: Mapping[str, Any], settings: Settings) -> dict[str, list[Any]]:
+def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutomatic:
+    """Return the automatic values of a few runs. Raises ScenarioError."""
     sweep = load_sweep(document, checked=True)
     for point in sampled_points(sweep):
         scenario = sweep.as_written(point * sweep.repetitions)
@@ -51,22 +29,26 @@ def _automatic_of(document: Mapping[str, Any], settings: Settings) -> dict[str, 
         except ScenarioError:  # the estimate reports it
             continue
         check_nodes(scenario, settings)
-    return foreseen_values(sweep)
+    return SweepAutomatic(values=foreseen_values(sweep))
 
 
-def _try_values(document: Mapping[str, Any], path: str, settings: Settings) -> list[str | None]:
-    """Do the blocking work of `try_values`. Values that are not reached within TIME_S get None."""
-    deadline = time.perf_counter() + TIME_S
+def try_values(document: Mapping[str, Any], path: str, settings: Settings) -> SweepValues:
+    """Return, for each value of the axis at `path`, why no run can start with it, or None. Raises ScenarioError."""
+    deadline = time.process_time() + TIME_S
     sweep = load_sweep(document, checked=True)
     axis_index = next(
         (k for k, axis in enumerate(sweep.axes) if any(c.path == path for c in axis.columns)), None
     )
     if axis_index is None:
         raise ScenarioError("path", path, "the path of an axis", "no such axis")
-    return [
-        _problem(sweep, axis_index, value_index, settings) if time.perf_counter() < deadline else None
-        for value_index in range(sweep.axes[axis_index].size)
+    if (size := sweep.axes[axis_index].size) > MOST_VALUES:
+        allowed = f"at most {MOST_VALUES:,} values to try at once"
+        raise ScenarioError(f"axes[{axis_index}]", f"{size:,} values", allowed, "too many values")
+    problems = [
+        _problem(sweep, axis_index, value_index, settings) if time.process_time() < deadline else None
+        for value_index in range(size)
     ]
+    return SweepValues(problems=problems)
 
 
 def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:

@@ -247,9 +247,13 @@ class WorkerProcess:
 
     def send(self, **order: Any) -> None:
         """Send a command as a line of JSON. Do nothing if the process has ended."""
+        self.send_json(json.dumps(order).encode())
+
+    def send_json(self, order: bytes) -> None:
+        """Like `send`, for a command that is JSON already."""
         if self._process is not None and self._process.stdin is not None:
             with contextlib.suppress(OSError, RuntimeError):
-                self._process.stdin.write(json.dumps(order).encode() + b"\n")
+                self._process.stdin.write(order + b"\n")
 
     # --- log
 

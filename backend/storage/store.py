@@ -249,6 +249,13 @@ class Store:
             self._require_latest_rows("session", id)
             return self._db.execute("SELECT 1 FROM sessions WHERE id = ?", (id,)).fetchone() is not None
 
+    def token_of(self, id: str) -> str | None:
+        """Return the token of a stored session without parsing its scenario, or None. Raises Refusal like `load`."""
+        with self._lock:
+            self._require_latest_rows("session", id)
+            row = self._db.execute("SELECT token FROM sessions WHERE id = ?", (id,)).fetchone()
+        return None if row is None else str(row[0])
+
     def load(self, id: str, snapshot: bool = True) -> Parked | None:
         """Return a stored session, or None if it is missing or its scenario is damaged. `snapshot`: load that too.
 

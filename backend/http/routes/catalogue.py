@@ -4,7 +4,7 @@ import asyncio
 import time
 from typing import Annotated, Any
 
-from fastapi import Path, Query, Request
+from fastapi import Path, Query, Request, Response
 
 from backend import demos, examples
 from backend.catalogue import file_formats, networks
@@ -33,6 +33,7 @@ from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.http.static_page import docs
 from backend.live.tracks.size_limits import build
+from backend.system.work import as_json
 from backend.workbench import originals
 from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
@@ -75,22 +76,28 @@ async def all_networks() -> list[CatalogueEntry]:
     return await asyncio.to_thread(catalogue)
 
 
-@router.get("/networks/{name}", Where.SERVER, Cost.UNLESS_CACHED, responses=refusals(404))
+@router.get(
+    "/networks/{name}",
+    Where.SERVER,
+    Cost.UNLESS_CACHED,
+    response_model=networks.BuiltinNetwork,
+    responses=refusals(404),
+)
 async def network(
     server: Server,
     request: Request,
     name: Name,
     range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None,
-) -> networks.BuiltinNetwork:
+) -> Response:
     """One built-in network, with all its nodes and links."""
     # Only networks with their default radio range are cached. A cached answer is not counted against the rate limit.
-    if range_m is None and name in server.networks:
-        return server.networks[name]
-    server.rates.take(request.scope)
-    built = await asyncio.to_thread(networks.network, name, range_m)
+    if range_m is not None or ("network", name) not in server.answers:
+        server.rates.take(request.scope)
     if range_m is None:
-        server.networks[name] = built
-    return built
+        built = await server.answer_once("network", name, as_json, networks.network, name, None)
+    else:
+        built = await server.work.call(as_json, networks.network, name, range_m)
+    return Response(built, media_type="application/json")
 
 
 @router.get("/formats", Where.SERVER, Cost.FREE)
@@ -99,7 +106,7 @@ async def formats() -> list[file_formats.NetworkFormat]:
     return file_formats.listed()
 
 
-@router.post("/networks", Where.SHARED, Cost.COUNTED, responses=refusals(413), openapi_extra=FILE_BODY)
+@router.post("/networks", Where.WORKER, Cost.COUNTED, responses=refusals(413), openapi_extra=FILE_BODY)
 async def read_network(
     server: Server,
     request: Request,
@@ -149,7 +156,7 @@ async def read_network(
     )
 
 
-@router.post("/mobility", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/mobility", Where.WORKER, Cost.COUNTED, responses=refusals(413))
 async def read_movements(server: Server, file: MovementFile) -> networks.UploadedNetwork:
     """Read a movement file: how nodes move, and their initial network."""
     limits = server.settings
@@ -210,7 +217,7 @@ def known_protocol(name: str) -> ProtocolSpec:
     return protocol(name)
 
 
-@router.post("/protocols/{name}/check", Where.SERVER, Cost.FREE, responses=refusals(404, 413))
+@router.post("/protocols/{name}/check", Where.WORKER, Cost.FREE, responses=refusals(404, 413))
 async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     """Validate a protocol's parameters. The response has warnings, or is an error if the values conflict.
 
@@ -224,7 +231,7 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     ]
 
 
-@router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))
+@router.post("/radio", Where.WORKER, Cost.FREE, responses=refusals(413))
 async def check_radio(body: RadioAsked) -> RadioSummary:
     """Describe these radio settings, such as the resulting range. The response is an error if they conflict."""
     radio = load_radio(body.radio)
@@ -249,14 +256,14 @@ async def schema(name: Name) -> dict[str, Any]:
     return json_schemas.schema(name)
 
 
-@router.post("/scenarios/check", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/scenarios/check", Where.WORKER, Cost.COUNTED, responses=refusals(413))
 async def check(server: Server, scenario: Document) -> Checked:
     """Validate a scenario. If it cannot be run, the error says why."""
     run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))
     return Checked(nodes=len(run.network.ids), links=len(run.network.links), events=len(run.scenario.events))
 
 
-@router.post("/scenarios/propose", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/scenarios/propose", Where.WORKER, Cost.COUNTED, responses=refusals(413))
 async def propose_run(server: Server, body: ChoiceAsked) -> Proposal:
     """Say what would happen if a scenario were started: what to adapt, warnings, or a refusal with a way out."""
     return await asyncio.to_thread(
@@ -269,7 +276,7 @@ async def propose_run(server: Server, body: ChoiceAsked) -> Proposal:
     )
 
 
-@router.post("/scenarios/unavailable", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/scenarios/unavailable", Where.WORKER, Cost.COUNTED, responses=refusals(413))
 async def unavailable_choices(server: Server, body: ScenarioAsked) -> Unavailable:
     """The built-in networks, radios and protocols that cannot replace their part of a scenario, with the reasons."""
     return await asyncio.to_thread(unavailable, body.scenario, server.settings)

@@ -1,9 +1,10 @@
 """Serves the lessons and exercises, and judges whether a run has solved a lesson's challenge."""
 
 import asyncio
+from pathlib import Path as FilePath
 from typing import Annotated
 
-from fastapi import Path
+from fastapi import Path, Response
 
 from backend import gallery, lessons
 from backend.http.bodies import FragmentBody
@@ -12,6 +13,7 @@ from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.lessons.answers import Lesson, LessonTitle, Reordering, Result
 from backend.lessons.exercise_task import Exercise, ExerciseTitle
+from backend.system.work import as_json
 from engine.scenario import share_link
 
 router = Router(prefix="/api", tags=["lessons"])
@@ -30,16 +32,30 @@ async def all_lessons(server: Server) -> list[LessonTitle]:
     return await asyncio.to_thread(lessons.titles, server.settings.lessons)
 
 
-@router.get("/lessons/{name}", Where.SERVER, Cost.COUNTED, responses=refusals(404))
-async def lesson(server: Server, name: Name) -> Lesson:
+@router.get("/lessons/{name}", Where.SERVER, Cost.COUNTED, response_model=Lesson, responses=refusals(404))
+async def lesson(server: Server, name: Name) -> Response:
     """A lesson with the results of its runs. The first request simulates the lesson, which takes about a second."""
-    return (await asyncio.to_thread(lessons.played, name, server.settings.lessons)).lesson
+    played = await server.answer_once("lesson", name, as_json, _played, name, server.settings.lessons)
+    return Response(played, media_type="application/json")
 
 
-@router.get("/lessons/{name}/counterexample", Where.SERVER, Cost.COUNTED, responses=refusals(404))
-async def counterexample(server: Server, name: Name) -> Reordering:
+def _played(name: str, own: FilePath | None) -> Lesson:
+    return lessons.played(name, own).lesson
+
+
+@router.get(
+    "/lessons/{name}/counterexample",
+    Where.SERVER,
+    Cost.COUNTED,
+    response_model=Reordering,
+    responses=refusals(404),
+)
+async def counterexample(server: Server, name: Name) -> Response:
     """What the checker finds without the FIFO assumption that the lesson's challenge breaks. It searches only once."""
-    return await asyncio.to_thread(lessons.counterexample, name, server.settings.lessons)
+    search = lessons.counterexample, name, server.settings.lessons
+    return Response(
+        await server.answer_once("counterexample", name, as_json, *search), media_type="application/json"
+    )
 
 
 @router.get("/sessions/{id}/lessons/{name}", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
@@ -51,7 +67,7 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
     )
 
 
-@router.post("/lessons/{name}/results", Where.SHARED, Cost.COUNTED, responses=refusals(404, 413))
+@router.post("/lessons/{name}/results", Where.WORKER, Cost.COUNTED, responses=refusals(404, 413))
 async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
     """Whether the run in a share link, sent as `{"fragment": …}`, has solved the challenge of a lesson, and how well."""
 

@@ -12,6 +12,7 @@ from backend.http.bodies import FragmentBody, MomentAsked, SharedLink, ShortLink
 from backend.http.errors import refusals
 from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
+from backend.http.unparsed import Body, Unparsed, described
 from backend.settings import Settings
 from backend.storage.store import DAY
 from engine.scenario import share_link
@@ -19,25 +20,38 @@ from engine.scenario import share_link
 router = Router(prefix="/api", tags=["links"])
 
 
-@router.post("/unlink", Where.SHARED, Cost.FREE, responses=refusals(413))
+@router.post("/unlink", Where.WORKER, Cost.FREE, responses=refusals(413))
 async def unlink(body: FragmentBody) -> Unlinked:
     """Decode a share link's fragment into its scenario and its end time."""
     return await asyncio.to_thread(share_links.unlink, body.fragment)
 
 
-@router.post("/moments", Where.SHARED, Cost.FREE, responses=refusals(413))
+@router.post("/moments", Where.WORKER, Cost.FREE, responses=refusals(413))
 async def moment(body: MomentAsked) -> SharedLink:
     """Make a link to the last moment of another link. It starts three seconds earlier, and shows a question."""
     return await asyncio.to_thread(share_links.moment_link, body.fragment, body.question)
 
 
-@router.post("/links", Where.SERVER, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
-async def shorten(server: Server, body: FragmentBody) -> ShortLink:
+@router.post(
+    "/links",
+    Where.SERVER,
+    Cost.COUNTED,
+    status_code=201,
+    responses=refusals(413, 503),
+    openapi_extra=described(FragmentBody),
+)
+async def shorten(server: Server, body: Unparsed) -> ShortLink:
     """Store a fragment under a short name. The same fragment always gets the same name, whose content never changes."""
-    await asyncio.to_thread(share_links.unlink, body.fragment)  # only what can be opened is kept
-    fragment = await asyncio.to_thread(share_link.public, body.fragment)
+    fragment = await server.work.call(_that_opens, body)
     name = await asyncio.to_thread(server.store.keep_link, fragment, server.settings.links_mb * 1e6)
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
+
+
+def _that_opens(body: Body) -> str:
+    """Return the public form of the fragment in a request's body. Raises ScenarioError unless it can be opened."""
+    fragment: str = body.parsed(FragmentBody).fragment
+    share_links.unlink(fragment)
+    return share_link.public(fragment)
 
 
 @router.get("/links/{hash}", Where.SERVER, Cost.FREE, responses=refusals(404, 503))

@@ -2,33 +2,40 @@
 
 import asyncio
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
+from functools import lru_cache
 from os.path import normpath
 from pathlib import Path as FilePath
-from typing import Annotated
+from typing import Annotated, TypeVar
 
 from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
 from backend.http import preview
-from backend.http.bodies import FragmentBody
+from backend.http.bodies import MAX_FRAGMENT, FragmentBody
 from backend.http.guard import WASM, policy
 from backend.http.root_path import with_root_path
 from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.http.static_page import docs, publish, with_values
+from backend.http.unparsed import Body, Unparsed
 from backend.settings import Settings
-from backend.storage.store import Store
+from backend.system.work import OverLimit
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared
 
+T = TypeVar("T")
+
 router = Router(include_in_schema=False)
 READ = ["GET", "HEAD"]
 MAX_RUN = 100_000
+PREVIEW_S = 10.0
+"""The CPU time for the text or the picture of a short link's preview."""
+EMPTY_RUN = '"run":""'
 ATTACHMENT = {"Content-Disposition": 'attachment; filename="ringcast.html"'}
 
 NOTICE = """<!doctype html>
@@ -98,10 +105,10 @@ async def _card(server: Server, request: Request, hash: str) -> preview.Card | N
     """Build and cache the preview text of a short link. Return None if it is unreadable, or over the rate limit."""
     try:
         server.rates.take(request.scope)
-        shared = await asyncio.to_thread(_shared, server.store, hash)
+        card = await _of_link(server, hash, preview.card_of)
     except Refusal:
         return None
-    return None if shared is None else preview.remember(server.cards, hash, preview.card_of(shared))
+    return card and preview.remember(server.cards, hash, card)
 
 
 @router.route(READ, "/s/{hash}/preview.png", Where.SERVER, Cost.UNLESS_CACHED)
@@ -112,9 +119,7 @@ async def preview_picture(
     png = server.previews.get(hash)
     if png is None:
         server.rates.take(request.scope)
-        shared = await asyncio.to_thread(_shared, server.store, hash)
-        if shared is not None:
-            png = await server.sessions.load.build(partial(preview.picture, shared))
+        png = await _of_link(server, hash, preview.picture)
         if png is None:
             raise Refusal(404, "hash", hash, "a short link to a small network", "there is no picture")
         preview.remember(server.previews, hash, png)
@@ -123,11 +128,19 @@ async def preview_picture(
     return Response(png, media_type="image/png", headers=headers)
 
 
-def _shared(store: Store, hash: str) -> Shared | None:
-    """Return the decoded contents of a short link, or None if the link is unknown or cannot be decoded."""
-    fragment = store.open_link(hash)
+async def _of_link(server: State, hash: str, make: Callable[[Shared], T]) -> T | None:
+    """Return what `make` gives for a short link's run, or None if the link is unknown, unreadable or too expensive."""
+    if (fragment := await asyncio.to_thread(server.store.open_link, hash)) is None:
+        return None
     try:
-        return None if fragment is None else share_link.decode(fragment)
+        return await server.work.call(_of_fragment, fragment, make, most_s=PREVIEW_S)
+    except OverLimit:
+        return None
+
+
+def _of_fragment(fragment: str, make: Callable[[Shared], T]) -> T | None:
+    try:
+        return make(share_link.decode(fragment))
     except ScenarioError:
         return None
 
@@ -140,25 +153,45 @@ async def page_file(
     if not run:
         return await server.files.response(request, _page_file(server), ATTACHMENT)
     server.rates.take(request.scope)
-    content = await asyncio.to_thread(_with_run, _page_file(server), run)
-    return in_chunks(request, content, ATTACHMENT | {"Content-Type": "text/html; charset=utf-8"})
+    return await _with_run(server, request, await server.work.call(_run_as_json, run))
 
 
 @router.post("/ringcast.html", Where.SERVER, Cost.COUNTED)
-async def page_file_with_long_run(server: Server, body: FragmentBody) -> Response:
+async def page_file_with_long_run(server: Server, request: Request, body: Unparsed) -> Response:
     """Serve the standalone HTML file with a share link's fragment that is too long for a URL."""
-    content = await asyncio.to_thread(_with_run, _page_file(server), body.fragment)
-    return HTMLResponse(content, headers=ATTACHMENT)
+    return await _with_run(server, request, await server.work.call(_run_in, body))
 
 
-def _with_run(path: FilePath, run: str) -> bytes:
-    """Return the standalone HTML file with a share link's fragment written into it.
+def _run_in(body: Body) -> bytes:
+    return _run_as_json(body.parsed(FragmentBody).fragment)
+
+
+def _run_as_json(run: str) -> bytes:
+    """Return the field `run` of the standalone HTML file's document, with this fragment. Raises ScenarioError."""
+    with suppress(ScenarioError):  # only the web UI reads a link with code, and it explains a damaged link
+        run = share_link.public(run)
+    field = with_values(EMPTY_RUN, run=run).encode(errors="replace")
+    if len(field) > len(EMPTY_RUN) + MAX_FRAGMENT:  # escapes can multiply its length
+        raise ScenarioError("fragment", run[:20], f"at most {MAX_FRAGMENT:,} bytes", "too big")
+    return field
+
+
+async def _with_run(server: State, request: Request, field: bytes) -> Response:
+    """Return the standalone HTML file with this field `run`. All downloads share one copy of the rest of the file.
 
     Each result is different, so it is sent uncompressed: compressing it would take most of a second.
     """
-    with suppress(ScenarioError):  # only the web UI reads a link with code, and it explains a damaged link
-        run = share_link.public(run)
-    return with_values(path.read_text("utf-8"), run=run).encode()
+    path = _page_file(server)
+    async with server.writes_page:
+        before, empty, after = await asyncio.to_thread(_around_run, path, path.stat().st_mtime_ns)
+    headers = ATTACHMENT | {"Content-Type": "text/html; charset=utf-8"}
+    return in_chunks(request, [before, empty and field, after], headers)
+
+
+@lru_cache(maxsize=1)
+def _around_run(path: FilePath, modified_ns: int) -> tuple[bytes, bytes, bytes]:
+    """Split the standalone HTML file at its empty field `run`. `modified_ns` is only a cache key."""
+    return path.read_bytes().partition(EMPTY_RUN.encode())
 
 
 def _page_file(server: State) -> FilePath:

@@ -83,9 +83,9 @@ async def delete(
     server: Server, id: Id, ringcast_token: Annotated[str, Header(description="the session's token")] = ""
 ) -> None:
     """End a session and delete it, which frees its slot. The header `Ringcast-Token` must have its token."""
-    if (stored := await asyncio.to_thread(server.store.load, id, False)) is None:
+    if (token := await asyncio.to_thread(server.store.token_of, id)) is None:
         raise unknown(id)
-    _check_token(ringcast_token, stored.token)
+    _check_token(ringcast_token, token)
     await server.session_host.delete(id, "the owner has ended this run")
 
 

@@ -2,25 +2,30 @@
 
 import asyncio
 from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import partial
 from itertools import islice
 from pathlib import Path as FilePath
-from typing import Annotated, Any
+from typing import Annotated, Any, BinaryIO
 
 from fastapi import Depends, Path, Query, Request, WebSocket
 from fastapi.responses import Response, StreamingResponse
-from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
+from backend.http import sweep_checks
 from backend.http.browser_id import Visitor, ensure_id
+from backend.http.downloads import Download
 from backend.http.errors import refusals
 from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
+from backend.http.static_files import CHUNK_BYTES
+from backend.http.sweep_checks import CHECK_S, SAMPLES_S
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
-from backend.jobs import estimate as estimates
+from backend.http.unparsed import Unparsed, described
 from backend.jobs import folders, networks, results
 from backend.jobs.job import SweepJob
-from backend.jobs.limits import load_within_limits, spark_advice
+from backend.jobs.limits import spark_advice
 from backend.jobs.schemas import (
     Job,
     SweepAutomatic,
@@ -35,16 +40,16 @@ from backend.jobs.schemas import (
     SweepSummary,
     SweepValues,
 )
-from backend.jobs.values import automatic_of, try_values
 from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close
+from backend.system.work import OverLimit, as_json
 from engine.sweeps import Folder
-from engine.sweeps.public import public_sweep
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 
 KNOWN = {"model": Job, "description": "The same sweep already exists on this server."}
+DOCUMENT = described(SweepDocument)
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
 FREE_CHUNKS = 32
@@ -72,33 +77,39 @@ async def prepare(server: Server, may_sweep: MaySweep) -> SweepAvailability:
     return sweep_availability
 
 
-@router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
-async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
+@router.post(
+    "/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED, openapi_extra=DOCUMENT
+)
+async def estimate(server: Server, body: Unparsed, may_sweep: MaySweep) -> SweepEstimate:
     """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""
-    sweep = await load_within_limits(document, server.settings)
+    sweep, answer = await server.work.call(
+        sweep_checks.checked_and_sized, body, server.settings, most_s=CHECK_S
+    )
     scheduler, sweep_availability = server.jobs.scheduler, await availability(server)
     if sweep_availability.refusal is None and may_sweep:
         scheduler.prepare(sweep)
-    answer = await estimates.estimate_in_thread(sweep, server.settings.master, scheduler.worker.ready)
+    with suppress(OverLimit):
+        master, warm = server.settings.master, scheduler.worker.ready
+        answer = await server.work.call(sweep_checks.sampled, sweep, master, warm, most_s=SAMPLES_S)
     if warning := sweep_availability.refusal or sweep_availability.warning:
         answer.warnings.insert(0, warning)
     return answer
 
 
-@router.post("/values", Where.SERVER, Cost.COUNTED, responses=refusals(413))
+@router.post("/values", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503), openapi_extra=DOCUMENT)
 async def values(
     server: Server,
-    document: SweepDocument,
+    body: Unparsed,
     path: Annotated[str, Query(max_length=200, description="the path of the axis")],
 ) -> SweepValues:
     """Try the values of an axis, so that a form offers only those that work."""
-    return await try_values(document, path, server.settings)
+    return await server.work.call(sweep_checks.tried_values, body, path, server.settings, most_s=CHECK_S)
 
 
-@router.post("/automatic", Where.SERVER, Cost.COUNTED, responses=refusals(413))
-async def automatic(server: Server, document: SweepDocument) -> SweepAutomatic:
+@router.post("/automatic", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503), openapi_extra=DOCUMENT)
+async def automatic(server: Server, body: Unparsed) -> SweepAutomatic:
     """The values that Ringcast will choose for a sweep's omitted settings, so that a form can show them."""
-    return await automatic_of(document, server.settings)
+    return await server.work.call(sweep_checks.automatic_values, body, server.settings, most_s=CHECK_S)
 
 
 @router.post(
@@ -108,17 +119,18 @@ async def automatic(server: Server, document: SweepDocument) -> SweepAutomatic:
     status_code=201,
     dependencies=NEEDS_KEY,
     responses={**refusals(413, 503), **REFUSED, 200: KNOWN},
+    openapi_extra=DOCUMENT,
 )
 async def create(
-    server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
+    server: Server, request: Request, response: Response, body: Unparsed, visitor: Visitor = None
 ) -> Job:
     """Queue a sweep. The same document gives the same sweep, which is run only once per engine version.
 
     A document that only raises `repetitions` gives a new sweep, which reuses the finished runs of the earlier sweep.
     """
-    sweep = await load_within_limits(public_sweep(document), server.settings)
+    sweep = await server.work.call(sweep_checks.checked, body, server.settings, most_s=CHECK_S)
     owner = ensure_id(visitor, request, response)
-    job, new = await server.jobs.submit(sweep, estimates.megabytes(sweep), owner)
+    job, new = await server.jobs.submit(sweep, owner)
     response.status_code = 201 if new else 200
     return server.jobs.describe(job, owner)
 
@@ -176,7 +188,7 @@ async def _count(server: Server, request: Request) -> None:
 
 async def _count_unless_small(server: Server, request: Request, id: Id) -> None:
     """Count the request against the rate limit, unless the sweep has at most FREE_CHUNKS result files."""
-    if id not in server.jobs.all or await server.jobs.read(id, _chunk_count) > FREE_CHUNKS:
+    if id not in server.jobs.all or await server.jobs.peek(id, _chunk_count) > FREE_CHUNKS:
         await _count(server, request)
 
 
@@ -191,7 +203,7 @@ UNLESS_SMALL = [Depends(_count_unless_small)]
 def _answers(model: Any) -> dict[str, Any]:
     """Return the FastAPI options of a route that documents `model` as its response, but returns ready-made JSON.
 
-    The JSON may be long, so the route serialises it in a thread instead of leaving that to FastAPI.
+    The JSON may be long, so a worker serialises it instead of FastAPI.
     """
     return {"responses": {200: {"model": model}, **refusals(404)}, "response_model": None}
 
@@ -205,8 +217,18 @@ async def document(server: Server, id: Id) -> Response:
 @router.get("/{id}/summary", Where.SERVER, Cost.FREE, **_answers(SweepSummary))
 async def summary(server: Server, id: Id) -> Response:
     """Statistics of the runs finished so far, by point, and differences between points that are compared."""
-    summary = await server.jobs.read(id, folders.read_summary)
+    summary = await server.jobs.read(id, folders.summary_to_send)
+    if isinstance(summary, FilePath):
+        # FileResponse would measure the file before it opens it, and the batch process may replace it in between.
+        file = await server.jobs.peek(id, lambda *_: summary.open("rb"))
+        return StreamingResponse(_chunks(file), media_type="application/json")
     return _json(SweepSummary(truncated=False).model_dump_json() if summary is None else summary)
+
+
+def _chunks(file: BinaryIO) -> Iterator[bytes]:
+    """Yield the contents of an open file, and close it."""
+    with file:
+        yield from iter(partial(file.read, CHUNK_BYTES), b"")
 
 
 @router.get("/{id}/dots", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(SweepDots))
@@ -220,19 +242,19 @@ async def dots(
 
     A sample beyond `limit` always includes each point's median and worst run.
     """
-    return _json(await server.jobs.read(id, _as_json(results.dots), metric, limit))
+    return _json(await server.jobs.read(id, partial(as_json, results.dots), metric, limit))
 
 
 @router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, **_answers(SweepRun))
 async def run(server: Server, id: Id, run: int) -> Response:
     """The results of a run, the time of its worst moment, and the document that replays it."""
-    return _json(await server.jobs.read(id, _as_json(results.run), run))
+    return _json(await server.jobs.read(id, partial(as_json, results.run), run))
 
 
 @router.get("/{id}/runs/{run}/network", Where.SERVER, Cost.COUNTED, **_answers(SweepNetwork))
 async def network(server: Server, id: Id, run: int) -> Response:
     """The network at the start of a run, with its tree if that does not depend on the run."""
-    return _json(await server.jobs.read(id, _as_json(networks.network), run))
+    return _json(await server.jobs.read(id, partial(as_json, networks.network), run))
 
 
 @router.get(
@@ -261,41 +283,37 @@ CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 @router.get("/{id}/rows.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
-    return await _rows(server, id, "csv", CSV)
+    return _download(server, id, ".csv", CSV, results.export_rows, "csv")
 
 
 @router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
 async def rows_parquet(server: Server, id: Id) -> Response:
     """All finished runs in one Parquet file."""
-    return await _rows(server, id, "parquet", PARQUET)
+    return _download(server, id, ".parquet", PARQUET, results.export_rows, "parquet")
 
 
 @router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
-    return _attachment(await server.jobs.read(id, results.export_summary), CSV, f"sweep-{id}-summary.csv")
+    return _download(server, id, "-summary.csv", CSV, results.export_summary)
 
 
-async def _rows(server: Server, id: str, form: str, media_type: str) -> Response:
-    """Return all finished runs of a sweep as a download in the format `form`."""
-    parts = await server.jobs.read(id, results.export_rows, form)
-    return _attachment(parts, media_type, f"sweep-{id}.{form}")
-
-
-def _attachment(parts: Iterator[bytes], media_type: str, name: str) -> Response:
-    """Return a streaming response that the browser saves as a file with this name."""
-    return StreamingResponse(
-        parts, media_type=media_type, headers={"Content-Disposition": f'attachment; filename="{name}"'}
-    )
+def _download(
+    server: Server,
+    id: str,
+    ending: str,
+    media_type: str,
+    exporter: Callable[..., Iterator[bytes]],
+    *args: Any,
+) -> Response:
+    """Return an export of a sweep, which the browser saves as a file whose name has this ending."""
+    server.jobs.find(id)
+    headers = {"Content-Disposition": f'attachment; filename="sweep-{id}{ending}"'}
+    return Download(server.jobs.export(id, exporter, *args), media_type, headers, server.settings.stuck_s)
 
 
 def _json(text: str | bytes) -> Response:
     return Response(text, media_type="application/json")
-
-
-def _as_json(reader: Callable[..., BaseModel]) -> Callable[..., str]:
-    """Wrap a function that returns a model, so that it returns the model's JSON."""
-    return lambda *args: reader(*args).model_dump_json()
 
 
 # --- live

@@ -6,8 +6,8 @@ import multiprocessing
 import socket
 import sys
 import time
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from itertools import count
 from typing import Any, TypeAlias
 
@@ -33,7 +33,8 @@ PING_S = 1.0
 PATIENCE_S = 2.0
 """The time beyond `Settings.stop_s` that a stopping process gets to save its session."""
 ON_DISK = "the session has just been saved to disk"
-TOO_LARGE = "this run needs more than {:,g} MB of memory, so the server has ended it"
+CPU_CHECK_S = 0.1
+TOO_LARGE = "{} needs more than {:,g} MB of memory, so the server has ended it"
 NO_MEMORY = 507
 """The HTTP status with which a process reports that a request ran out of memory."""
 
@@ -45,17 +46,16 @@ class Ended(Exception):
     """The process was ended, or has died. The message says why."""
 
 
-class TookTooLong(Ended):
-    """The process was ended because of the very request that gets this error."""
-
-
 class PlayerProcess:
     """The server's handle on one session process. Its `task` is done when the process has ended."""
 
     def __init__(self, settings: Settings, clock: Callable[[], float] = time.monotonic) -> None:
         self.settings, self.clock = settings, clock
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
-        self._too_large = TOO_LARGE.format(settings.session_mb)
+        self.subject = "this run"  # what the messages about its limits call its work
+        self.is_busy = (
+            False  # with a request that has not been answered, even if nobody waits for it any more
+        )
         self._close_code = Close.GOING_AWAY
         self._viewers = 0  # as it has reported
         self.sockets: dict[int, Messages] = {}
@@ -83,6 +83,10 @@ class PlayerProcess:
         """The number of viewers that the process has reported, but at most the number of WebSockets that are still open."""
         return min(self._viewers, len(self.sockets))  # the process reports departures late
 
+    @property
+    def _too_large(self) -> str:
+        return TOO_LARGE.format(self.subject, self.settings.session_mb)
+
     def lower_priority(self) -> None:
         """Give the process the lowest priority, which cannot be undone. Call it before the first request."""
         self._has_low_priority = True
@@ -108,13 +112,12 @@ class PlayerProcess:
         if self._process.exitcode == EXIT_NO_MEMORY:
             self.fault = self._too_large
         elif self._process.exitcode and not (self._stopping or self.fault):
-            self.fault = f"the process of this run has died ({self._process.exitcode})"
+            self.fault = f"the process of {self.subject} has died ({self._process.exitcode})"
             log.error("session process %s has died: exit code %s", self.pid, self._process.exitcode)
         await self._pipe.close()
         self._process.close()
         self._lifeline.close()
-        # The oldest request is the most likely cause, so it is the last to be repeated.
-        for future in reversed(self._requests.values()):
+        for future in self._requests.values():
             if not future.done():
                 future.set_exception(Ended(self.fault or ON_DISK))
         # Each relay loop (`connect`) passes this reason and close code on to its viewer.
@@ -136,7 +139,6 @@ class PlayerProcess:
 
     async def _watch(self) -> None:
         """Ping the process, and kill it if it stops answering or, except on Linux, exceeds its memory limit."""
-        max_bytes = self.settings.session_mb * 1e6
         while True:
             self._pipe.send("ping")
             pinged_at, cpu_s = self.clock(), self._cpu_s()
@@ -150,12 +152,11 @@ class PlayerProcess:
             silence_limit_s = self.settings.step_s if self._started else self.settings.answer_s
             if self._silent_s > silence_limit_s + PING_S:
                 self.end(
-                    f"one step of this run took more than {silence_limit_s:g} s, so the server has ended it"
+                    f"one step of {self.subject} took more than {silence_limit_s:g} s, so the server has ended it"
                 )
             # On Linux the process sets a memory limit on itself. Elsewhere its resident memory is measured here.
-            with suppress(psutil.Error):  # it has ended
-                if sys.platform != "linux" and psutil.Process(self.pid).memory_info().rss > max_bytes:
-                    self.end(self._too_large)
+            if sys.platform != "linux" and self.megabytes() > self.settings.session_mb:
+                self.end(self._too_large)
             # On Windows the pipe does not close by itself if the process dies while starting.
             if sys.platform == "win32" and not self._started and not self._process.is_alive():
                 self._pipe.abort()  # the other end stays open in the server until the process has fetched it
@@ -167,6 +168,32 @@ class PlayerProcess:
         except psutil.Error:
             return 0.0
         return float(times.user + times.system)
+
+    def megabytes(self) -> float:
+        """Return the resident memory of the process, or 0 if it has ended."""
+        try:
+            return float(psutil.Process(self.pid).memory_info().rss / 1e6)
+        except psutil.Error:
+            return 0.0
+
+    @contextmanager
+    def cpu_limit(self, most_s: float) -> Iterator[None]:
+        """Kill the process if it uses more CPU time during the `with` block. Other visitors' load does not count."""
+
+        async def watch() -> None:
+            # The first answer to a ping ends the start of the process, which is not the request's fault.
+            while not self._started:
+                await asyncio.sleep(CPU_CHECK_S)
+            deadline = self._cpu_s() + most_s
+            while self._cpu_s() <= deadline:
+                await asyncio.sleep(CPU_CHECK_S)
+            self.end(f"{self.subject} needs more than {most_s:g} s of CPU time, so the server has ended it")
+
+        watcher = asyncio.create_task(watch())
+        try:
+            yield
+        finally:
+            watcher.cancel()
 
     def end(self, fault: str, close_code: int = Close.GOING_AWAY) -> None:
         """Kill the process. Its viewers get `fault` as the reason, with this close code."""
@@ -197,15 +224,22 @@ class PlayerProcess:
 
     # --- requests
 
-    async def request(self, request: Request) -> Response:
-        """Forward a request that passed the guards, and return the response. Raises Ended or Refusal."""
+    async def request(self, request: Request, *, may_queue: bool = True) -> Response:
+        """Forward a request that passed the guards, and return the response. Raises Ended or Refusal.
+
+        `may_queue`: the process has a session, in whose queue a GET request may wait.
+        """
         headers = [("content-type", kind) for kind in request.headers.getlist("content-type")]
         headers += forwarded_headers(request)
-        body, is_question = await request.body(), request.method == "GET"
+        body, is_question = await request.body(), may_queue and request.method == "GET"
         receive = request.receive if is_question else None
         return await self._ask(
             "request", request.method, _address(request.scope), body, headers, question=receive
         )
+
+    async def call(self, call: bytes) -> bytes:
+        """Return what `calls.carry_out` returns in the process. Raises Ended."""
+        return bytes((await self._ask("call", call)).body)
 
     async def _ask(self, name: str, *arguments: Any, question: Receive | None = None) -> Response:
         """Send a message and return its response. Kill the process and raise Ended if it times out or lacks memory.
@@ -220,10 +254,12 @@ class PlayerProcess:
         # `_take` resolves this future when the reply with the same id arrives.
         self._requests[id] = answer
         self._pipe.send(name, id, *arguments)
+        self.is_busy = True
         listener = asyncio.create_task(self._report_departure(id, question))
         try:
             async with awake.timeout(self.settings.answer_s):
                 response = await answer
+            self.is_busy = False
             if response.status_code != NO_MEMORY:
                 return response
             self.end(self._too_large)
@@ -232,7 +268,7 @@ class PlayerProcess:
                 self._pipe.send("abandon", id)
                 raise busy() from None
             self.end(f"this took more than {self.settings.answer_s:g} s, so the server has ended it")
-            raise TookTooLong(self.fault) from None
+            raise Ended(self.fault) from None
         finally:
             del self._requests[id]
             listener.cancel()

@@ -13,18 +13,19 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from backend.errors import Problem, Refusal
 from backend.http.errors import answer
 from backend.http.route_policy import Where
-from backend.http.session_processes.process import Ended, PlayerProcess, TookTooLong, say_bye
+from backend.http.session_processes.process import Ended, PlayerProcess, say_bye
+from backend.http.session_processes.workers import Workers
 from backend.live.hosting.session_copies import is_copy
 from backend.live.hosting.session_host import SessionHost, unknown
 from backend.live.wire.connection import Close
 from backend.settings import Settings
 from backend.storage.store import Store
 from backend.system.platforms import cores
+from backend.system.work import OverLimit
 
 MOST_FAULTS = 2
 """After its process has failed this often, a session is not loaded again for `FORGIVE_S`."""
 FORGIVE_S = 600.0
-RETRY_S = 5
 COPY_TURN_S = 3.0
 """A copy that takes longer to open no longer delays the copies behind it."""
 
@@ -48,7 +49,7 @@ class Players(SessionHost[PlayerProcess]):
         self._all: set[PlayerProcess] = set()
         self._free: list[PlayerProcess] = []  # they have no session
         self._opening_copies = asyncio.Semaphore(cores())
-        self._shared: PlayerProcess | None = None
+        self.workers = Workers(settings, self._take_process)
         # By session id: the time and the reason of each recent failure of its process.
         self._faults: dict[str, list[tuple[float, str]]] = {}
 
@@ -88,13 +89,14 @@ class Players(SessionHost[PlayerProcess]):
         await asyncio.wait([live.task])
 
     async def save_changes(self, now: float) -> None:
-        """Register this server in the database if that is still pending, and forget old failures of session processes.
+        """Register this server in the database if that is still pending, forget old failures, and end idle workers.
 
         The processes write their sessions themselves, once the database knows their server.
         """
         if not self.store.in_charge:
             await asyncio.to_thread(self.store.take_over)
         self._faults = {id: faults for id, faults in self._faults.items() if now - faults[-1][0] <= FORGIVE_S}
+        self.workers.end_idle(now)
 
     async def park_all(self) -> None:
         """Wait until the spare process has started, and then have every process save its session and exit."""
@@ -123,6 +125,7 @@ class Players(SessionHost[PlayerProcess]):
 
     async def _take_process(self) -> PlayerProcess:
         """Return a process without a session: a free process, or else the spare process, which is then replaced."""
+        self.check_open()
         # A process that is missing from `_all` has exited while it was waiting, and cannot be used.
         while self._free:
             if (process := self._free.pop()) in self._all:
@@ -176,10 +179,15 @@ class Players(SessionHost[PlayerProcess]):
         try:
             if where in (Where.NEW_SESSION, Where.NEW_COPY):
                 response = await self._create(request, where is Where.NEW_COPY)
-            elif where is Where.SHARED:
-                response = await self._ask_shared(request)
+            # An id with a dot names one of the compared runs of a session, which are not stored on disk.
+            elif where is Where.WORKER or (
+                where is Where.SESSION_OR_DISK and "." not in id and id not in self.live
+            ):
+                response = await self.workers.request(request)
             elif (process := await self._process_for(where, id)) is not None:
                 response = await process.request(request)
+        except OverLimit as error:
+            response = answer(422, Problem(**error.as_dict()))
         except Ended as ended:
             path, allowed = (
                 ("session", "another attempt in a moment") if id else ("scenario", "a smaller scenario")
@@ -191,11 +199,10 @@ class Players(SessionHost[PlayerProcess]):
     async def _process_for(self, where: Where, id: str) -> PlayerProcess | None:
         """Return the process of a session, waking the session if the route requires that.
 
-        Return None if the session stays on disk or is unknown. The route then runs here, and reports any error.
+        Return None if the session is unknown. The route then runs here, and reports any error.
         """
-        # An id with a dot names one of the compared runs of a session.
-        if where is Where.SESSION_OR_DISK and "." not in id:  # compared runs are not stored on disk
-            return self.live.get(id)
+        if where is Where.SESSION_OR_DISK and id in self.live:
+            return self.live[id]
         try:
             process = await self.visit(id)
         except Refusal as refusal:
@@ -204,46 +211,6 @@ class Players(SessionHost[PlayerProcess]):
             return None
         process.left_at = self.clock()
         return process
-
-    async def _ask_shared(self, request: Request) -> Response:
-        """Return the response of the process that all visitors share. Raises Refusal, or Ended if this request ended it.
-
-        If that process runs out of memory or dies, any of its requests may be the cause. These requests change nothing,
-        so each is repeated alone.
-        """
-        await request.body()  # the process may end while a slow sender is sending
-        async with self.lock_of("shared"):
-            # Replace the shared process if there is none, if it has exited, or if it is being killed.
-            if self._shared is None or self._shared not in self._all or self._shared.fault:
-                self._shared = await self._take_process()
-            process = self._shared
-        try:
-            return await process.request(request)
-        # This request is known to be the cause, so repeating it would not help.
-        except TookTooLong:
-            raise
-        except Ended:
-            await asyncio.wait([process.task])
-        return await self._ask_alone(request)
-
-    async def _ask_alone(self, request: Request) -> Response:
-        """Return the response of a process that handles only this request. One such request runs at a time."""
-        lock = self.lock_of("alone")
-        try:
-            async with asyncio.timeout(self.settings.answer_s):
-                await lock.acquire()
-        except TimeoutError:
-            message = "the server is busy with the large requests of other visitors"
-            raise Refusal(503, "server", None, "another attempt in a few seconds", message, RETRY_S) from None
-        try:
-            self.check_open()
-            process = await self._take_process()
-            response = await process.request(request)
-            # The process has survived the request, so it can be used again.
-            self._free.append(process)
-            return response
-        finally:
-            lock.release()
 
     async def _create(self, request: Request, copy: bool) -> Response:
         """Reserve a session slot and forward a request for a new session to a free process, which then hosts it."""

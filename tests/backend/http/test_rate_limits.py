@@ -93,7 +93,8 @@ def test_the_openapi_description_lists_the_errors_for_a_bad_host_origin_or_reque
             if "application/json" in operation.get("requestBody", {}).get("content", {}):
                 bad += [{"headers": {"Content-Type": "application/json"}, "content": b"\xff\x16"}]
             for request in bad:
-                response = server.http.request(method, re.sub(r"{\w+}", "0", path), **request)
+                url = re.sub(r"{\w+}", "0", path) + "?path=seed"  # one route requires this parameter
+                response = server.http.request(method, url, **request)
                 assert response.status_code in (400, 403, 421), (method, path)
                 assert str(response.status_code) in operation["responses"], (method, path)
                 assert set(response.json()["error"]) == {"path", "value", "allowed", "message"}

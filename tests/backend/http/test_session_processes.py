@@ -1,20 +1,16 @@
 """Tests that a session process that hangs, runs out of memory or dies does not affect the other sessions."""
 
-import asyncio
 import os
 import signal
 import time
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from functools import partial
 from itertools import count
 from typing import Any
 
 import psutil
 import pytest
 
-from backend.errors import Refusal
 from backend.http.session_processes.process_host import Players
 from backend.live.wire.connection import Close
 from backend.storage.store import Store
@@ -152,33 +148,3 @@ def test_stopping_the_server_saves_sessions_and_ends_their_processes(tmp_path):
     assert parked.t >= viewer.mirror.t
     assert parked.snapshot is not None
     assert not parked.interrupted
-
-
-@pytest.mark.slow
-def test_requests_are_retried_one_by_one_when_their_shared_worker_process_dies(own_server):
-    server = own_server(session_mb=200.0)
-    upload = partial(server.http.post, "/api/networks", content=b"a b\nb c", timeout=120)
-    large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})
-    assert upload().status_code == 200
-    shared = server.sessions._shared
-    os.kill(shared.pid, signal.SIGSTOP)
-    with ThreadPoolExecutor(3) as visitors:
-        cause = visitors.submit(server.http.post, "/api/scenarios/check", json=large, timeout=120)
-        others = [visitors.submit(upload) for _ in range(2)]
-        wait_for(lambda: len(shared._requests) == 3, "all requests to be in the shared process")
-        os.kill(shared.pid, signal.SIGKILL)
-    assert [other.result().json()["facts"]["nodes"] for other in others] == [3, 3]
-    assert cause.result().status_code == 422
-    assert "more than 200 MB" in cause.result().json()["error"]["message"]
-    assert upload().status_code == 200
-
-
-def test_a_request_that_waits_too_long_for_its_retry_gets_503(tmp_path):
-    async def ask():
-        players = Players(settings_for(tmp_path, answer_s=0.001), None, None, "")
-        async with players.lock_of("alone"):
-            await players._ask_alone(None)
-
-    with pytest.raises(Refusal) as refusal:
-        asyncio.run(ask())
-    assert (refusal.value.status, refusal.value.retry_s) == (503, 5)

@@ -4,7 +4,6 @@
 treat them as the server does, but in a plain loop instead of on Spark.
 """
 
-import asyncio
 import json
 import sys
 from itertools import combinations
@@ -133,7 +132,7 @@ def starts():
 
 
 def load(document):
-    return asyncio.run(load_within_limits(document, Settings()))
+    return load_within_limits(document, Settings())
 
 
 def check(document):

@@ -443,19 +443,6 @@ def test_an_estimate_grows_with_the_repetitions_and_warns_of_failed_trial_runs()
     assert any("trial runs failed" in warning for warning in lots.warnings)
 
 
-def test_an_estimate_has_no_duration_if_the_trial_runs_time_out(monkeypatch: pytest.MonkeyPatch) -> None:
-    import asyncio
-    from threading import Event
-
-    held = Event()
-    monkeypatch.setattr(estimate, "TIMEOUT_S", 0.01)
-    monkeypatch.setattr(estimate, "play_sample", lambda document, max_s: held.wait(10.0) and None)
-    found = asyncio.run(estimate.estimate_in_thread(load_sweep(SWEEP), "", False))
-    held.set()
-    assert (found.seconds, found.runs) == (None, 18)
-    assert "cannot be estimated" in found.warnings[0]
-
-
 @pytest.mark.parametrize(
     ("master", "workers"),
     [("local", 1), ("local[3]", 3), ("local[4,2]", 4), ("local[*]", None), ("sc://host", None)],
