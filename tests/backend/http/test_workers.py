@@ -1,0 +1,75 @@
+"""Tests the worker processes: their limits, their reuse, their errors, and how visitors share them."""
+
+import asyncio
+import os
+from contextlib import AsyncExitStack
+
+import psutil
+import pytest
+
+from backend.errors import Refusal
+from backend.http import turns
+from backend.http.routes import sweeps
+from backend.live.hosting.slots import VISITOR, Visitor
+from backend.system.work import OverLimit
+from tests.backend.http.expensive_inputs import sweep
+from tests.backend.support import PATIENCE_S, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("processes")
+
+
+def _call(server, function, *arguments, **limit):
+    """Call a function in one of the server's workers."""
+    call = server.server.state.work.call(function, *arguments, **limit)
+    return asyncio.run_coroutine_threadsafe(call, server.sessions._janitor.get_loop()).result(4 * PATIENCE_S)
+
+
+@pytest.mark.slow
+def test_a_worker_is_reused_unless_it_has_grown_or_reached_a_limit(server):
+    pid = _call(server, os.getpid)
+    with pytest.raises(RuntimeError, match="ZeroDivisionError"):
+        _call(server, divmod, 1, 0)
+    assert _call(server, os.getpid) == pid != os.getpid()
+    _call(server, exec, "import sys; sys.kept = b'x' * 300_000_000", {})
+    wait_for(lambda: not psutil.pid_exists(pid), "the large worker to end")
+    for code, message in (("while True: pass", r"0\.2 s of CPU time"), ("bytes(10**10)", "2,000 MB")):
+        pid = _call(server, os.getpid)
+        with pytest.raises(OverLimit, match=message):
+            _call(server, exec, code, {}, most_s=0.2)
+        wait_for(lambda pid=pid: not psutil.pid_exists(pid), "the worker to end")
+
+
+@pytest.mark.slow
+def test_an_estimate_has_no_duration_if_its_sample_runs_exceed_their_time(server, monkeypatch):
+    monkeypatch.setattr(
+        server.server.state.jobs.scheduler, "prepare", lambda sweep: None
+    )  # Spark is not needed
+    monkeypatch.setattr(sweeps, "SAMPLES_S", 0.01)
+    found = server.http.post("/api/sweeps/estimate", json=sweep(scenario(duration_s=100_000))).json()
+    assert (found["seconds"], found["runs"]) == (None, 1)
+    assert "cannot be estimated" in found["warnings"][-1]
+
+
+def test_a_visitor_and_an_address_leave_places_to_others():
+    async def places_of(*visitors):
+        """Let each visitor in turn take all the places that it can get, and return their numbers."""
+        places, numbers = turns.Places(0.001), []
+        async with AsyncExitStack() as held:
+            for visitor in visitors:
+                VISITOR.set(visitor)
+                numbers.append(0)
+                with pytest.raises(Refusal, match="busy"):  # noqa: PT012
+                    while True:
+                        await held.enter_async_context(places.place())
+                        numbers[-1] += 1
+        return numbers
+
+    a_class = [Visitor("school", browser) for browser in "abcd"]
+    assert asyncio.run(places_of(*a_class, Visitor("home", None), Visitor("office", None))) == [
+        2,
+        2,
+        2,
+        0,
+        2,
+        0,
+    ]
