@@ -28,6 +28,7 @@ const EXPORTS = {
   'cut off': 'Preferences: { "security": { "privateKey": "«Zq9»',
   MeshCore: `{"private_key":"«9f8e»","channels":[«{"name":"#ours","secret":"9f8e"}»],"contacts":[{"name":"a"}]}`,
   'only channels': `{"channels":[«{"name":"#ours","secret":"${'9f'.repeat(16)}"}»]}`,
+  'a channel’s link': `{"link":"meshcore://channel/add?«name=St.Gallen~(1)&secret=9f8e»","contacts":[]}`,
   '--export-config': `# start of Meshtastic configure yaml
 channel_url:« https://meshtastic.org/e/#CgMS»
 config:

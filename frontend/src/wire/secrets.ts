@@ -32,7 +32,7 @@ const BEFORE_JSON = new RegExp(`${oneOf([`"${FIELD}"\\s*:`, ...SECRETS.channels]
 /** The value is the rest of the line, and the lines below it that are indented further or belong to a list. */
 const YAML = new RegExp(`^( *)${FIELD}:(.*(?:[\\r\\n]+\\1[ -].*)*)`, 'dgim')
 /** A terminal may have wrapped the URL. */
-const CHANNEL_URL = new RegExp(`${oneOf(SECRETS.urls)}([\\w+/=&%-]*(?:[\\r\\n]+[\\w+/=-]+$)*)`, 'dgim')
+const CHANNEL_URL = new RegExp(`${oneOf(SECRETS.urls)}([\\w+/=&%.~!*()-]*(?:[\\r\\n]+[\\w+/=-]+$)*)`, 'dgim')
 // oxlint-disable-next-line no-control-regex -- a terminal's colours begin with this character
 const COLOUR = /\x1b\[[0-9;?]*[A-Za-z]/g
 
