@@ -101,7 +101,7 @@ class Draft:
         if self.nodes is not None:
             allowed = (
                 "a network from a file with latitudes and longitudes, which a share link omits; "
-                "movements in metres; or this file as a network of its own"
+                "a network and movements that are both in metres; or this file as a network of its own"
             )
             problem = "the network has no geographic origin, so these movements have no position in it"
             raise ScenarioError(where, "latitude and longitude", allowed, problem)

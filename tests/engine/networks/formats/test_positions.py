@@ -137,7 +137,7 @@ def test_a_network_and_movements_in_degrees_are_projected_onto_the_same_map(nort
 
 def test_movements_that_cannot_share_the_networks_map_give_a_note_or_an_error():
     track = b"time,id,lat,lon\n0,a,48.1,11.5\n9,a,48.101,11.5\n"
-    with pytest.raises(ScenarioError, match="the network has no geographic origin"):
+    with pytest.raises(ScenarioError, match=r"the network has no geographic origin.*both in metres"):
         read_movements(track, "", ["a"])
     origin = open_file(track, "track.csv").network.topology.origin
     assert (origin.latitude, origin.longitude) == pytest.approx((48.1005, 11.5))
