@@ -55,7 +55,8 @@ from engine.run.simulation.step_log import lowest_wrong
 RUN_STATE_S = 0.25
 EPISODE_S = 0.1
 """The least time between two `run` messages that are sent early because the recovery's reading or step has changed."""
-MAX_EVENTS = 200
+MAX_EVENTS, REPLAYED_EVENTS = 200, 5
+"""The latest commands that a frame announces, and that a frame of a replay announces. A replay ends with `history`."""
 MAX_SAMPLES = 500
 TRACE_ALL = 500
 """Up to this number of nodes, every message is traced, so that a node's last messages are there when it is selected."""
@@ -84,6 +85,7 @@ class Broadcast:
         self.frames = Frames()
         self.jumps = 0
         self.saved = True
+        self._known_events = len(run.scenario.events)  # in the viewers' copies of the scenario
         self._omitted = OmittedValues(run)
         self.replace_run(run)
 
@@ -325,8 +327,10 @@ class Broadcast:
 
     def catch_up(self, viewer: Viewer) -> None:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""
-        if viewer in self.viewers and viewer.wants_full:
-            viewer.send(self._history(), "history")
+        if viewer not in self.viewers:
+            return
+        viewer.send(self._history(), "history")
+        if viewer.wants_full:  # otherwise a jump or a regular frame has come first
             self._descriptions.emit()
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
@@ -345,12 +349,13 @@ class Broadcast:
         if self.frames.take():
             self.send(self.frames.world)
         if history:
-            self.send(self._history())
+            self.send(self._history(), "history")
         for viewer in self.viewers:
             viewer.deferred.waiting.clear()
         self._descriptions.emit(again=True)
-        for publication in self._publications.latest():
-            self.send(publication)
+        # The keys replace what an earlier jump has left unsent, as when the owner drags the time line.
+        for k, publication in enumerate(self._publications.latest()):
+            self.send(publication, f"after a jump {k}")
         for viewer in self.viewers:
             viewer.wants_full = True
             # A lagging viewer gets its complete frame when its queue has drained.
@@ -369,6 +374,7 @@ class Broadcast:
             for event in self.present.scenario.events[common:]
         ]
         self.send(Document(common=common, events=events))
+        self._known_events = len(self.present.scenario.events)
         self._send_automatic()
         self.send_branches()
 
@@ -388,6 +394,7 @@ class Broadcast:
         `now` is the wall time. `at_once` also sends the throttled messages, as is needed after a command or a step.
         """
         batch, self._emitted = self._read(), (self.run.now, self.run.events)
+        known_events, self._known_events = self._known_events, len(self.present.scenario.events)
         # Without viewers nothing is sent, so only discard the cached values, which are out of date.
         if not self.viewers:
             self.frames.forget()
@@ -402,13 +409,13 @@ class Broadcast:
             self._frames(batch)
             self._publications.emit(batch, now, at_once)
         elif self.replaying:
-            self._events(batch)
+            self._events(batch, REPLAYED_EVENTS, known_events)
             # A full-speed replay shows no messages or deliveries, and only a limited number of samples.
             batch = replace(batch, traffic=[], deliveries=[], samples=thinned(batch.samples, MAX_SAMPLES))
             self._frames(batch)
             self._publications.mark_sent()
         else:
-            self._events(batch)
+            self._events(batch, MAX_EVENTS, known_events)
             self._frames(batch)
             self._publications.emit(batch, now, at_once)
             self._log.emit(self.viewers, self.reader, batch)
@@ -447,15 +454,20 @@ class Broadcast:
                 self.branches.current.curves.follow(self.run.now, brokers)
         return batch
 
-    def _events(self, batch: TraceBatch) -> None:
-        """Send viewers an `event` message for each command in the batch, with the command's source.
+    def _events(self, batch: TraceBatch, most: int, known_events: int) -> None:
+        """Send viewers an `event` message for the `most` latest commands in the batch, with the command's source.
 
+        Viewers always get the commands that they must append to the scenario's `known_events`. A viewer that lags skips
+        the other commands, because `history` replaces what they tell.
         If the commands changed whether the protocol promises to recover (the outlook), the run's status is sent first.
         """
         if batch.commands and (state := outlook(self.run).state) != self._outlook:
             self._outlook = state
             self.send(self.run_state())
-        for index in batch.commands[-MAX_EVENTS:]:
+        # A client also learns from the owner's latest command that the run has been changed.
+        owners_latest = next((k for k in reversed(batch.commands) if k >= self.first_command), None)
+        earlier = [k for k in batch.commands[:-most] if k >= known_events or k == owners_latest]
+        for index in earlier + batch.commands[-most:]:
             # A negative index marks a generated command. Its `event_index` is that of the scenario's event that
             # generated it, or None for a command of the workload.
             event_index, command = self.run.event(index)
@@ -465,11 +477,14 @@ class Broadcast:
                 source = "owner" if index >= self.first_command else "scenario"
             event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
             named = self.run.named_command(index)
-            self.send(
-                EventMessage(
-                    index=event_index, event=event, by=source, named=None if named == event else named
-                )
-            )
+            text = EventMessage(
+                index=event_index, event=event, by=source, named=None if named == event else named
+            ).model_dump_json()
+            for viewer in self.viewers:
+                if index >= known_events or index == owners_latest:
+                    viewer.send(text)
+                else:
+                    viewer.send_skippable(text)
 
     def _frames(self, batch: TraceBatch) -> None:
         """Send the next state frame to every viewer, preceded by `world` if the network has changed."""

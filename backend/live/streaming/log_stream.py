@@ -40,11 +40,11 @@ class LogStream:
         json_by_node: dict[int, str] = {}
         for viewer in viewers:
             if common_json:
-                viewer.send_log(common_json)
+                viewer.send_skippable(common_json)
             node = viewer.selected
             if node is not None:
                 if node not in json_by_node:
                     node_lines = reader.structure_lines(batch, node)
                     json_by_node[node] = Log(lines=node_lines).model_dump_json() if node_lines else ""
                 if json_by_node[node]:
-                    viewer.send_log(json_by_node[node])
+                    viewer.send_skippable(json_by_node[node])

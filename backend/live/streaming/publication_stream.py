@@ -71,7 +71,8 @@ class PublicationStream:
             # Log the completion only once. The first field of the progress last sent is its `done`.
             if done and p.expected and not (last_sent and last_sent[0]):
                 batch.lines.append(event_log.of_completion(p, final))
-            self._send(publication(self.run, p), p.id)
+            # The keys repeat, so that a queue holds no publication that is too old for the history.
+            self._send(publication(self.run, p), f"publication {p.number % MAX_HISTORY}")
 
 
 def latest_publications(run: Run, most: int) -> list[Publication]:

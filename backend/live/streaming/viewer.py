@@ -1,10 +1,10 @@
 """Represents one viewer of a session: what it wants to see, and a bounded queue of outgoing messages.
 
 Theory of operation. The session puts messages and frames into every viewer's queue and never waits. `pump`, a task for
-each viewer, sends them as fast as the connection takes them. When the queue grows, the viewer skips frames and log
-lines, which the next complete frame replaces. It keeps the other messages, but of those with a `key` only the latest. A
-viewer that takes nothing for `stuck_s`, or whose queue is full all the same, is dismissed; it may come back at any
-time.
+each viewer, sends them as fast as the connection takes them. When the queue grows, the viewer skips frames, log
+lines and scheduled commands, which the history and the next complete frame replace. It keeps the other messages, but of
+those with a `key` only the latest. A viewer that takes nothing for `stuck_s`, or whose queue is full all the same, is
+dismissed; it may come back at any time.
 """
 
 import asyncio
@@ -22,7 +22,8 @@ from backend.live.wire.radio_use import Tint
 
 MAX_FRAMES = 12
 MAX_FRAME_BYTES = 2_000_000
-MAX_ITEMS = 2_000
+LAGGING_ITEMS, MAX_ITEMS = 1_000, 4_000
+"""The queue lengths at which a viewer begins to skip, and is dismissed. Publications take up to 2,200 places."""
 MAX_BYTES = 16_000_000
 _PIECE_BYTES = 16_000
 """A link of 13 kbit/s carries this much in the ten seconds after which the web UI gives up a silent connection."""
@@ -83,15 +84,15 @@ class Viewer:
             self._bytes -= len(superseded.data)
         self._put(Item(text, key))
 
-    def send_log(self, text: str) -> None:
-        """Queue log lines, unless the viewer cannot keep up."""
+    def send_skippable(self, text: str) -> None:
+        """Queue a message that the history can replace, such as log lines, unless the viewer cannot keep up."""
         if not self.lagging:
             self._put(Item(text, skippable=True))
 
     def send_frame(self, data: bytes, full: bool) -> None:
         """Queue a binary state frame, which is complete if `full` is set, and otherwise a delta to the previous frame.
 
-        If too many frames are queued, they and the log lines are dropped. Deltas are then skipped until a complete frame.
+        If too much is queued, all that is skippable is dropped. Deltas are then skipped until a complete frame.
         """
         # `wants_full` means that the viewer lacks the previous frame, so a delta is of no use to it.
         if full:
@@ -99,10 +100,14 @@ class Viewer:
         elif self.wants_full:
             return
         queued_frame_sizes = [len(item.data) for item in self._queue if isinstance(item.data, bytes)]
-        if not full and (
-            len(queued_frame_sizes) >= MAX_FRAMES
-            or sum(queued_frame_sizes) + len(data) > MAX_FRAME_BYTES
-            or self._bytes > MAX_BYTES / 2
+        # A complete frame may be large, and follows the long messages of a welcome or a jump.
+        if len(queued_frame_sizes) >= MAX_FRAMES or (
+            not full
+            and (
+                sum(queued_frame_sizes) + len(data) > MAX_FRAME_BYTES
+                or self._bytes > MAX_BYTES / 2
+                or len(self._queue) > LAGGING_ITEMS
+            )
         ):
             self.wants_full = self.lagging = True
             self.deferred.waiting.clear()  # what it lacks is deferred again when it catches up

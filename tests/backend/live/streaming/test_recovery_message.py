@@ -44,7 +44,7 @@ def statuses_and_readings(monkeypatch, frame_s):
     stream = broadcast.Broadcast(run, playback, Branches(Branch(run.scenario, run.now, 1)), 1, None)
     viewer, sent, readings = Viewer(SimpleNamespace(), "owner", 1.0), [], []
     viewer.send = lambda text, key=None: key == "run" and sent.append(json.loads(text)["recovery"]["reading"])
-    viewer.send_frame = viewer.send_log = lambda *_, **__: None
+    viewer.send_frame = viewer.send_skippable = lambda *_, **__: None
     stream.viewers.append(viewer)
     for frame in range(1, 38):
         run.advance(21 + frame / 2)

@@ -85,7 +85,7 @@ def test_a_slow_viewer_skips_frames_and_gets_a_full_frame_once_its_queue_is_empt
         await settled()  # the pump holds the full frame
         for k in range(100):
             viewer.send_frame(b"delta%d" % k, full=False)
-            viewer.send_log('{"type":"log"}')
+            viewer.send_skippable('{"type":"log"}')
         viewer.send(Pong(ref=7))
         assert (viewer.lagging, asked) == (True, [])
         wire.open.set()
