@@ -31,8 +31,11 @@ RESERVE = 16_000_000
 """The process ends itself when fewer than this many bytes are left below its memory limit."""
 BUSY_S, IDLE_S = 0.01, 0.2
 """The time between two checks of that reserve, while the process is busy and while it is idle."""
-ON_THE_WAY = 8
-"""The most messages of one WebSocket that the server may have yet to forward. Then the sender waits, as on a network."""
+ON_THE_WAY = 128_000
+"""The bytes of one WebSocket that the server may have yet to forward. Then the sender waits, as on a network.
+
+A busy session reads the acknowledgements only between two slices, so a limit on messages would let few short ones pass.
+"""
 
 
 @guarded_output()  # the log may quote a visitor
@@ -87,8 +90,8 @@ class Player:
         app = create_app(settings, host=host, plays_for=server)
         self._sessions = state_of(app).sessions
         self._server = MessageServer(app, self._reply)
-        # Flow control, by WebSocket id: the number of messages that the main server has yet to forward, and the future on
-        # which a blocked sender waits.
+        # Flow control, by WebSocket id: the bytes that the main server has yet to forward, and the future on which a
+        # blocked sender waits.
         self._on_the_way: Counter[int] = Counter()
         self._waiting: dict[int, asyncio.Future[None]] = {}
         self._stopping: asyncio.Future[None] | None = None
@@ -133,7 +136,7 @@ class Player:
                 self._server.close(*arguments)
                 self._forget(arguments[0])
             case "sent":
-                self._sent(arguments[0])
+                self._sent(*arguments)
             case "stop":
                 self._begin_to_stop()
             case "park":
@@ -172,7 +175,7 @@ class Player:
     ) -> asyncio.Future[None] | None:
         """Send the main server a response or WebSocket event for the request or socket `id`.
 
-        For flow control, return a future to wait for if too many of the socket's messages are not yet forwarded.
+        For flow control, return a future to wait for if too much of the socket's data is not yet forwarded.
         """
         # The first message of a WebSocket is the welcome to a viewer, so the main server needs the changed viewer count.
         if kind == "message" and id not in self._on_the_way:  # a welcome
@@ -182,21 +185,25 @@ class Player:
             self._forget(id)
         if kind != "message":
             return None
-        # This counts the messages that the main server has not acknowledged. `_sent` lowers it and resolves the future.
-        self._on_the_way[id] += 1
+        # This counts the bytes that the main server has not acknowledged. `_sent` lowers it and resolves the future.
+        self._on_the_way[id] += len(data)
         if self._on_the_way[id] < ON_THE_WAY:
             return None
         return self._waiting.setdefault(id, asyncio.get_running_loop().create_future())
 
-    def _sent(self, id: int) -> None:
+    def _sent(self, id: int, size: int) -> None:
         """Note that the server has forwarded a message of this WebSocket, and let a waiting sender continue."""
         if id in self._on_the_way:
-            self._on_the_way[id] -= 1
-            if (waiting := self._waiting.pop(id, None)) is not None:
-                waiting.set_result(None)
+            self._on_the_way[id] -= size
+            if self._on_the_way[id] < ON_THE_WAY:
+                self._release(id)
 
     def _forget(self, id: int) -> None:
         """Drop the flow control of a closed WebSocket, and release a waiting sender."""
         del self._on_the_way[id]
-        if (waiting := self._waiting.pop(id, None)) is not None:
+        self._release(id)
+
+    def _release(self, id: int) -> None:
+        """Let the sender that waits for this WebSocket continue. A sender whose time is up has cancelled its future."""
+        if (waiting := self._waiting.pop(id, None)) is not None and not waiting.done():
             waiting.set_result(None)

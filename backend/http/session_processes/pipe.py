@@ -37,6 +37,11 @@ class Pipe:
         if len(self._batch) == MAX_BATCH:
             self._flush()
 
+    async def drain(self) -> None:
+        """Wait while the other end has much left to read."""
+        with suppress(ConnectionError):  # `messages` ends too
+            await self._writer.drain()
+
     def _flush(self) -> None:
         """Write the queued messages to the socket as one batch, prefixed with its length."""
         batch, self._batch = self._batch, []

@@ -296,15 +296,21 @@ class PlayerProcess:
                 # the viewer has disconnected.
                 kind, data, code = await queue.get()
                 if kind == "message":
-                    await send({"type": "websocket.send", "text" if isinstance(data, str) else "bytes": data})
-                    # Acknowledge the message, because the process pauses when too many are unacknowledged.
-                    self._pipe.send("sent", id)
+                    async with asyncio.timeout(self.settings.stuck_s):
+                        await send(
+                            {"type": "websocket.send", "text" if isinstance(data, str) else "bytes": data}
+                        )
+                    # Acknowledge the message, because the process pauses when too much is unacknowledged.
+                    self._pipe.send("sent", id, len(data))
                 elif kind == "ended":
                     await say_bye(send, str(data), code)
                 elif kind == "close":
                     await send({"type": "websocket.close", "code": code, "reason": close_reason(str(data))})
                 if kind in ("ended", "close", "gone"):
                     return
+        # The viewer has stopped reading, or uvicorn has closed the socket because the viewer sent too much.
+        except (TimeoutError, RuntimeError):
+            pass
         finally:
             del self.sockets[id]
             self.left_at = self.clock()
@@ -318,6 +324,7 @@ class PlayerProcess:
         while (message := await receive())["type"] == "websocket.receive":
             text = message.get("text")
             self._pipe.send("receive", id, message["bytes"] if text is None else text)
+            await self._pipe.drain()  # or a busy process would make this server hold all that arrives
         queue.put_nowait(("gone", "", 0))
 
     def _take(self, id: int, kind: str, data: Any, status: int, headers: dict[str, str]) -> None:
