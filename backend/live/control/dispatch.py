@@ -154,7 +154,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 viewer.totals, viewer.tint = totals, tint
                 viewer.towards, viewer.entries = towards, entries
                 track.broadcast.meter.send(viewer)
-                track.broadcast.emit_routes()
+                track.broadcast.emit_routes(only=viewer)
             case More():
                 viewer.deferred.ask()
             case Point(x=x, y=y, node=node):

@@ -180,7 +180,7 @@ class Broadcast:
         self.trace()
         self._descriptions.emit()
         viewer.send_frame(self.frames.for_newcomers(), full=True)
-        self.emit_routes()
+        self.emit_routes(only=viewer)
 
     def leave(self, viewer: Viewer) -> None:
         """Remove a viewer, so that it is sent nothing more."""
@@ -433,11 +433,12 @@ class Broadcast:
         self._inspector.emit(self.viewers, now, at_once)
         self.emit_routes(None if at_once else now)
 
-    def emit_routes(self, now: float | None = None) -> None:
+    def emit_routes(self, now: float | None = None, *, only: Viewer | None = None) -> None:
         """Send viewers their `routes` message if it has changed. With the wall time `now`, it is throttled."""
         if not self.replaying:
             current_hunt = hunt_of(self.present)
-            self._routes.emit(now, is_hidden=current_hunt is not None and current_hunt.state == "open")
+            is_hidden = current_hunt is not None and current_hunt.state == "open"
+            self._routes.emit(now, is_hidden=is_hidden, only=only)
 
     def take_in(self) -> None:
         """Read the run's new trace records and update the history curves, without sending anything."""

@@ -43,8 +43,8 @@ class RouteStream:
         """Note that the viewers have discarded their message, as they do after a jump in time."""
         self._sent = dict.fromkeys(self._sent, _NOTHING)
 
-    def emit(self, now: float | None, *, is_hidden: bool) -> None:
-        """Send each viewer its message if that has changed.
+    def emit(self, now: float | None, *, is_hidden: bool, only: Viewer | None = None) -> None:
+        """Send each viewer, or `only` one, its message if that has changed.
 
         `now` is the wall time, by which messages are throttled; None sends at once. Entries would give a fault away that
         `is_hidden`.
@@ -55,6 +55,8 @@ class RouteStream:
             self._due = now + len(self.run.network.ids) / NODES_PER_S
         texts: dict[tuple[str | None, str | None], str] = {}
         for viewer, before in self._sent.items():
+            if only not in (None, viewer):
+                continue
             if (wish := (viewer.towards, viewer.entries)) not in texts:
                 texts[wish] = _NOTHING if is_hidden else self._text(*wish)
             if texts[wish] != before:
