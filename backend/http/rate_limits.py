@@ -42,11 +42,11 @@ class Bucket:
         self.at = now
         return max(0.0, (1.0 - self.left) / self.rate)
 
-    def take(self) -> bool:
-        """Take a token and return True, or return False if the bucket is empty."""
-        if self.wait_s():
+    def take(self, tokens: float = 1.0) -> bool:
+        """Take these tokens and return True, or return False if the bucket has too few."""
+        if self.wait_s() or self.left < tokens:
             return False
-        self.left -= 1.0
+        self.left -= tokens
         return True
 
 

@@ -1,4 +1,4 @@
-"""Closes connections that send no request, exceed the limit of their IP address, or have stopped reading."""
+"""Closes connections that send no request, exceed the limit of their IP address, send too much, or have stopped reading."""
 
 import asyncio
 from collections.abc import Callable
@@ -6,8 +6,12 @@ from typing import ClassVar
 
 from uvicorn.protocols.http.h11_impl import H11Protocol
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
+from websockets.frames import Frame
 
+from backend.http.rate_limits import Bucket
+from backend.live.wire.connection import Close
 from backend.live.wire.controls import MAX_COMPARED
+from backend.settings import Settings
 
 HEADER_S = 10.0
 """A request's line and headers must arrive within this time."""
@@ -19,6 +23,10 @@ REFUSALS = 50
 REFUSAL_S = 1.0
 RESERVED_FILES = 600
 """The file descriptors that are reserved for session processes, the database and the operator."""
+FRAME_BYTES, COMMAND_BYTES = 200, 500
+"""What a client's WebSocket frame costs besides its data, and the allowance for each message within the rate limit."""
+LONG_BYTES, MOST_UNREAD = 250_000, 48_000_000
+"""The long messages that clients have yet to read may have MOST_UNREAD bytes in total. `pieces` are never long."""
 
 
 def most_connections(viewers: int, files: int) -> tuple[int, int]:
@@ -112,13 +120,57 @@ def _address(connection: object) -> str | None:
 
 
 class AbortingProtocol(WebSocketsSansIOProtocol):
-    """uvicorn's WebSocket protocol, which also closes connections whose other end has stopped reading.
+    """uvicorn's WebSocket protocol, which also closes connections whose other end sends too much or has stopped reading.
 
     A transport that is closed with unsent bytes waits until they are taken, which for a stopped reader is never: it would
     hold its buffers, and the server's shutdown, for ever.
     """
 
     _heard_at = float("-inf")
+    _allowance: Bucket | None = None
+    _rate: ClassVar[float]  # bytes a second
+    _burst: ClassVar[int]
+    _unread: ClassVar[dict["AbortingProtocol", int]]  # the bytes of long messages, the oldest first
+
+    @classmethod
+    def limited_by(cls, settings: Settings) -> type["AbortingProtocol"]:
+        """Return a subclass that lets a client send many short messages, and the longest message every four seconds."""
+        class_attributes = {
+            "_rate": settings.max_message / 4 + COMMAND_BYTES * settings.command_rate,
+            "_burst": 5 * settings.max_message + COMMAND_BYTES * settings.command_burst,
+            "_unread": {},
+        }
+        return type(cls.__name__, (cls,), class_attributes)
+
+    def handle_events(self) -> None:
+        """Handle the frames that have arrived, unless the client has sent too much. Pings and fragments count too."""
+        self._allowance = self._allowance or Bucket(self._rate, self._burst)
+        cost = sum(FRAME_BYTES + len(event.data) for event in self.conn.events if isinstance(event, Frame))
+        if not cost or self._allowance.take(cost):
+            super().handle_events()
+        elif self.handshake_complete and not self.close_sent:
+            self.conn.fail(Close.GARBAGE, f"too much data; send at most {self._rate:,.0f} bytes a second")
+            self.handle_parser_exception()
+        else:
+            self._abort()
+
+    def pause_writing(self) -> None:
+        """Note a long message that the client has yet to read. Beyond the total, abort those who have waited longest."""
+        super().pause_writing()
+        if (size := self.transport.get_write_buffer_size()) > LONG_BYTES:
+            self._unread[self] = size
+            while sum(self._unread.values()) > MOST_UNREAD:
+                oldest = next(iter(self._unread))
+                del self._unread[oldest]
+                oldest._abort()
+
+    def resume_writing(self) -> None:
+        self._unread.pop(self, None)
+        super().resume_writing()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._unread.pop(self, None)
+        super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
         self._heard_at = self.loop.time()

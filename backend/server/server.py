@@ -56,7 +56,7 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
         access_log=False,
         http=PatientProtocol.admitting(settings.max_viewers, forwarded.is_proxy),
         h11_max_incomplete_event_size=HEADER_BYTES,
-        ws=AbortingProtocol,
+        ws=AbortingProtocol.limited_by(settings),
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones
         ws_per_message_deflate=False,

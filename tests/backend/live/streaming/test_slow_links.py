@@ -9,7 +9,7 @@ import uvicorn
 from uvicorn.server import ServerState
 
 from backend.server.connections import AbortingProtocol
-from tests.backend.support import Serving, Viewer
+from tests.backend.support import Serving, Viewer, settings_for
 
 
 @pytest.mark.slow
@@ -30,9 +30,9 @@ def test_a_long_message_comes_in_pieces_only_to_a_client_that_asks(server: Servi
     assert json.loads(b"".join(pieces))["world"] == whole["world"]
 
 
-def test_a_late_pong_ends_a_connection_only_if_the_client_has_sent_nothing_else() -> None:
+def test_a_late_pong_ends_a_connection_only_if_the_client_has_sent_nothing_else(tmp_path) -> None:
     loop, transport = Mock(asyncio.AbstractEventLoop), Mock(asyncio.Transport)
-    protocol = AbortingProtocol(
+    protocol = AbortingProtocol.limited_by(settings_for(tmp_path))(
         uvicorn.Config(Mock(), log_config=None, ws_ping_timeout=20), ServerState(), {}, loop
     )
     protocol.transport = transport
