@@ -134,11 +134,11 @@ async def _text(websocket: WebSocket, settings: Settings) -> str:
 
 async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
     """Add a viewer to the session, and relay messages both ways until it disconnects, is dismissed, or the session ends."""
-    # `session.post` queues a function for the session's own task. When a slow viewer has emptied its send queue,
+    # `session.post_for` queues a function for the session's own task. When a slow viewer has emptied its send queue,
     # the session brings that viewer up to date.
-    viewer.drained = lambda: session.post(lambda: track.broadcast.catch_up(viewer))
+    viewer.drained = lambda: session.post_for(viewer, lambda: track.broadcast.catch_up(viewer))
     session.playback.enter(track.id)
-    session.post(lambda: session.join(viewer, track))
+    session.post_for(viewer, lambda: session.join(viewer, track))
     sending = asyncio.create_task(viewer.pump())
     receiving = asyncio.create_task(_listen(websocket, viewer, session, track))
     try:
@@ -159,7 +159,7 @@ async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: 
             task.cancel()
         await asyncio.gather(sending, receiving, return_exceptions=True)
         viewer.gone = True
-        session.post(lambda: session.leave(viewer, track))
+        session.post_for(viewer, lambda: session.leave(viewer, track))
 
 
 async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:

@@ -1,5 +1,7 @@
 """Handles the requests of viewers: checks their permissions and limits, carries them out, and replies."""
 
+from collections.abc import Awaitable
+from functools import partial
 from typing import Any
 
 from backend.live.control import edits
@@ -8,7 +10,8 @@ from backend.live.debugger.line_breakpoints import LineBreakpoints
 from backend.live.debugger.search import find
 from backend.live.previews.preview_queue import Previews
 from backend.live.running import time_controls
-from backend.live.running.session import Session
+from backend.live.running.actor import Action
+from backend.live.running.session import MOST_WAITING, Session
 from backend.live.streaming.viewer import Viewer
 from backend.live.tracks import size_limits
 from backend.live.tracks.track import Track
@@ -48,7 +51,7 @@ TAKE_OVER = (Command, Find, Fork, Pause, Play, Redo, Seek, Speed, Step, Switch, 
 
 
 def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
-    """Queue a viewer's request in the session's inbox.
+    """Queue a viewer's request for the session's task, unless too many of that viewer's requests are waiting.
 
     Of several queued seeks, only the latest is carried out. The same holds for searches, which may take seconds each.
     Previews have a queue of their own.
@@ -57,18 +60,35 @@ def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
         session.previews = session.previews or Previews(session)
         session.previews.request(track, viewer, message)
         return
-    if isinstance(message, Seek) and viewer.role == "owner":
+    ref = getattr(message, "ref", None)
+    if viewer.waiting_requests >= MOST_WAITING:
+        allowed = f"at most {MOST_WAITING} requests that the session has yet to carry out"
+        error = ScenarioError(message.type, viewer.waiting_requests, allowed, "too many requests are waiting")
+        viewer.send(ErrorMessage(ref=ref, **error.as_dict()))
+        return
+    action: Action = partial(handle, session, track, viewer, message)
+    if viewer.role != "owner" and not isinstance(message, WATCHERS_MAY):
+        # The refusal keeps its place among the replies, but not the request, which may need a megabyte of memory.
+        error = ScenarioError(message.type, viewer.role, "the session's owner", "only the owner can do that")
+        action = partial(viewer.send, ErrorMessage(ref=ref, **error.as_dict()))
+    elif isinstance(message, Seek):
         session.latest_seek = message
-    elif isinstance(message, Find) and viewer.role == "owner":
+    elif isinstance(message, Find):
         session.latest_find = message
-    session.post(lambda: handle(session, track, viewer, message))
+
+    def begin() -> Awaitable[None] | None:
+        viewer.waiting_requests -= 1
+        return action()
+
+    viewer.waiting_requests += 1
+    session.post_for(viewer, begin)
 
 
 async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:  # noqa: C901
     """Carry out a viewer's WebSocket request, or send the viewer an error message. Call this in the session's task.
 
-    The request is first checked for permission, and postponed if it must wait for a replay. It is then dispatched by
-    its type. `track` is the run to which the viewer's socket is connected.
+    The request is postponed if it must wait for a replay, and is otherwise dispatched by its type. `track` is the run to
+    which the viewer's socket is connected.
     """
     ref = getattr(message, "ref", None)
 
@@ -77,9 +97,6 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
         viewer.send(Done(ref=message.ref, index=index))
 
     try:
-        if viewer.role != "owner" and not isinstance(message, WATCHERS_MAY):
-            problem = "only the owner can do that"
-            raise ScenarioError(message.type, viewer.role, "the session's owner", problem)
         session.check(message)
         if isinstance(message, Vote) and track is not session.main:
             raise ScenarioError("vote", track.id, f"on the socket of {session.id}", "a person has one vote")

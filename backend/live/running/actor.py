@@ -1,12 +1,20 @@
-"""Defines the actor: an asyncio task that owns its data, and executes the actions that other tasks post, in order."""
+"""Defines the actor: an asyncio task that owns its data, and executes the actions that other tasks post.
+
+The actions of the inbox run first, and in order. Less important senders each have a queue of their own, and take turns.
+However much they post, they delay the inbox by one action, and leave half of the time to the actor's own work.
+"""
 
 import asyncio
+import time
 from collections import deque
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Hashable, Iterable
 from typing import Any, TypeVar
 
 T = TypeVar("T")
 Action = Callable[[], Awaitable[None] | None]
+
+TURNS_S = 0.02
+"""The time after which the turns are interrupted for the actor's own work."""
 
 
 class Stopped(Exception):
@@ -19,6 +27,8 @@ class Actor:
     def __init__(self, name: str) -> None:
         self.name = name
         self._inbox: deque[Action] = deque()
+        self._turns: dict[Hashable, deque[Action]] = {}  # by sender, in the order of their turns
+        self._turns_resume = 0.0  # on the monotonic clock
         self._posted = asyncio.Event()
         self._task: asyncio.Task[None] | None = None
 
@@ -45,6 +55,11 @@ class Actor:
     def post(self, action: Action) -> None:
         """Append an action to the inbox, for the actor's task to execute."""
         self._inbox.append(action)
+        self._posted.set()
+
+    def post_in_turn(self, sender: Hashable, action: Action) -> None:
+        """Append an action to the queue of a less important sender."""
+        self._turns.setdefault(sender, deque()).append(action)
         self._posted.set()
 
     def post_first(self, actions: Iterable[Action]) -> None:
@@ -79,19 +94,42 @@ class Actor:
             future.cancel()  # so that `act` does nothing if the caller has stopped waiting
 
     async def handle_inbox(self) -> None:
-        """Execute all posted actions, and yield to other tasks after each action."""
-        while self._inbox:
-            pending = self._inbox.popleft()()
-            if pending is not None:
-                await pending
-            await asyncio.sleep(0)
+        """Execute all actions of the inbox, and the turns for which there is time. Yield to other tasks after each."""
+        turns_s = 0.0
+        while True:
+            start = time.monotonic()
+            if self._inbox:
+                await _execute(self._inbox.popleft())
+            elif self._turns and turns_s < TURNS_S and start >= self._turns_resume:
+                await _execute(self._next_in_turn())
+                turns_s += time.monotonic() - start
+            else:
+                break
+        if turns_s:
+            self._turns_resume = time.monotonic() + turns_s
+
+    def _next_in_turn(self) -> Action:
+        """Remove and return the first sender's next action. That sender's further actions go to the end."""
+        sender = next(iter(self._turns))
+        actions = self._turns.pop(sender)
+        if len(actions) > 1:
+            self._turns[sender] = actions
+        return actions.popleft()
 
     async def rest(self, seconds: float | None) -> None:
         """Wait until an action is posted, for at most `seconds` (None means no limit)."""
-        if not self._inbox:
+        self._turns_resume = 0.0  # the actor has no work of its own
+        if not (self._inbox or self._turns):
             self._posted.clear()
             try:
                 async with asyncio.timeout(seconds):
                     await self._posted.wait()
             except TimeoutError:
                 pass
+
+
+async def _execute(action: Action) -> None:
+    """Execute an action, and then yield to other tasks."""
+    if (pending := action()) is not None:
+        await pending
+    await asyncio.sleep(0)

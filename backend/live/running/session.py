@@ -44,7 +44,7 @@ REPLAY_FRAME_S = 0.25
 FOLLOW_S = 0.25
 """The interval at which a session checks whether another session has finished the replay that both need."""
 MOST_WAITING = 200
-"""The largest number of requests that may wait for the end of a replay."""
+"""The largest number of requests that may wait for the end of a replay, and of one viewer's requests in the inbox."""
 FRAME_SHARE = 4.0
 """Frames may take a quarter of the time; on a big network they come less often."""
 CROWD = 100
@@ -391,6 +391,13 @@ class Session(Actor):
 
     # --- viewers
 
+    def post_for(self, viewer: Viewer, action: Action) -> None:
+        """Queue work that a viewer causes. Watchers take turns, so that they can hold up neither the owner nor the run."""
+        if viewer.role == "owner":
+            self.post(action)
+        else:
+            self.post_in_turn(viewer, action)
+
     def emit(self, at_once: bool = False) -> None:
         """Send a frame of each track, and schedule the next frame. `at_once` also sends the throttled messages."""
         now, tracks = self.clock(), self.tracks
@@ -418,6 +425,8 @@ class Session(Actor):
 
         `Playback.enter` has already counted the viewer. Call this in the session's task.
         """
+        if viewer.gone:
+            return
         viewers_before, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)

@@ -67,6 +67,7 @@ class Viewer:
         self.wants_full = True
         self.lagging = False  # it skipped frames; a complete one follows when the rest is sent
         self.gone = False
+        self.waiting_requests = 0  # in the session's inbox
         self.drained: Callable[[], None] = lambda: None  # called when a lagging viewer's queue is empty again
         self.deferred = DeferredQueue(self.send)
         self._queue: deque[Item] = deque()
