@@ -104,6 +104,6 @@ def create_app(
     dispatched: ASGIApp = app
     if not plays_for:
         dispatched = EscapedLinks(
-            BrowserCookies(Dispatcher(app, routers, rates, forward), settings), settings
+            BrowserCookies(Dispatcher(app, routers, rates, forward, settings), settings), settings
         )
     return Guard(dispatched, state, policy(settings.dist / "index.html", WASM))

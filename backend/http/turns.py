@@ -74,7 +74,7 @@ class Turns:
 
 
 class Places:
-    """Shares a few workers among the visitors, who take turns. A request waits for at most `most_s` seconds."""
+    """Shares a few places, such as workers, among the visitors. A request waits for at most `most_s` seconds."""
 
     def __init__(self, most_s: float) -> None:
         self.most_s = most_s

@@ -5,8 +5,12 @@ with a large summary, and HASH for a short link with many events.
 """
 
 import gzip
+import io
 import json
+import zipfile
 from typing import Any, NamedTuple
+
+import openpyxl
 
 from engine import ENGINE_VERSION
 from engine.scenario import share_link
@@ -49,6 +53,18 @@ def link(**changes: Any) -> dict[str, str]:
     """Return the body with a share link to a scenario."""
     shared = share_link.Shared(load_scenario(scenario(**changes)), ENGINE_VERSION, "0" * 16, 50.0)
     return {"fragment": share_link.encode(shared)}
+
+
+def long_workbook() -> bytes:
+    """Return a workbook of 15 kB with 150,000 rows."""
+    book, saved, packed = openpyxl.Workbook(), io.BytesIO(), io.BytesIO()
+    book.active.append(["source", "target"])
+    book.save(saved)
+    end, row = b"</sheetData>", b"<row><c><v>1</v></c></row>"
+    with zipfile.ZipFile(saved) as source, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as target:
+        for name in source.namelist():
+            target.writestr(name, source.read(name).replace(end, row * 150_000 + end))
+    return packed.getvalue()
 
 
 def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
@@ -106,7 +122,7 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
         **post("/api/sweeps/prepare", None, statuses=(200,)),
         # Files and scenarios
         **get("/api/networks/{name}", "/api/networks/iotlab-grenoble?range_m=10000000"),
-        **post("/api/networks", gzip.compress(b"1 2\n" * 10_000_000, 1), positions.encode()),
+        **post("/api/networks", gzip.compress(b"1 2\n" * 10_000_000, 1), positions.encode(), long_workbook()),
         **post("/api/mobility", {"text": movements}),
         **post("/api/protocols/{name}/check", NESTED, url="/api/protocols/psvr/check", statuses=REFUSED),
         **post("/api/radio", NESTED, statuses=REFUSED),

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import socket
 from contextlib import AsyncExitStack
 
 import psutil
@@ -48,6 +49,16 @@ def test_an_estimate_has_no_duration_if_its_sample_runs_exceed_their_time(server
     found = server.http.post("/api/sweeps/estimate", json=sweep(scenario(duration_s=100_000))).json()
     assert (found["seconds"], found["runs"]) == (None, 1)
     assert "cannot be estimated" in found["warnings"][-1]
+
+
+@pytest.mark.hosts("local")
+@pytest.mark.parametrize("size", ["Content-Length: 1000000", "Transfer-Encoding: chunked"])
+def test_a_large_body_that_stops_arriving_gets_408_and_gives_up_its_place(own_server, size):
+    server = own_server(stuck_s=0.1)
+    for _ in range(turns.PER_VISITOR + 1):
+        with socket.create_connection(("127.0.0.1", server.port), PATIENCE_S) as raw:
+            raw.sendall(f"POST /api/networks HTTP/1.1\r\nHost: 127.0.0.1\r\n{size}\r\n\r\n".encode())
+            assert raw.recv(100).startswith(b"HTTP/1.1 408")
 
 
 def test_a_visitor_and_an_address_leave_places_to_others():
