@@ -157,7 +157,7 @@ class Settings(BaseModel):
     stuck_s: float = Field(
         20.0,
         gt=0,
-        description="the seconds after which the server disconnects a viewer that does not read its messages",
+        description="the seconds after which the server disconnects a client that does not read, or stalls an upload",
     )
     pause_s: float = Field(
         60.0, gt=0, description="the seconds without a viewer after which a session pauses"

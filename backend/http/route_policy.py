@@ -16,6 +16,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from backend.errors import ErrorBody, Refusal
 from backend.http.asking import asking
 from backend.http.errors import answer, refusals
+from backend.http.large_answers import LargeAnswers
 from backend.http.rate_limits import BROWSER, Rates, networks_of
 from backend.http.turns import Places, Turns
 from backend.live.hosting.slots import VISITOR, Visitor
@@ -104,6 +105,7 @@ class Dispatcher:
         self.app, self.rates, self.forward = app, rates, forward
         self.turns = Turns(rates.burst)
         self.large_bodies, self.stuck_s = Places(settings.answer_s), settings.stuck_s
+        self.large_answers = LargeAnswers(settings.stuck_s)
         self.declared = [declared for router in routers for declared in router.declared]
 
     def _find(self, scope: Scope) -> tuple[Where, Cost, str]:
@@ -122,6 +124,8 @@ class Dispatcher:
         where, cost, id = self._find(scope)
         # Record the client's address and browser id in a context variable, for the code that assigns session slots.
         VISITOR.set(Visitor(networks_of(scope)[0], scope.get(BROWSER)))
+        if self.forward is not None and scope["type"] == "http":
+            send = self.large_answers.limited(send)
         try:
             async with AsyncExitStack() as exit_stack:
                 if cost is Cost.COUNTED:
