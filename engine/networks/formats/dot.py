@@ -7,7 +7,7 @@ from html.entities import html5
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.defaults import node_values
-from engine.networks.formats.dot_parser import BLANKS, QUOTED, WORD, parse_dot
+from engine.networks.formats.dot_parser import ARROW_KEYS, BLANKS, QUOTED, WORD, parse_dot
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
@@ -24,7 +24,7 @@ def _read(content: Content) -> NetworkFile:
     graph = parse_dot(content.text, content.name)
     draft, unused = Draft(is_drawing=True), Unused()
     unused.node(graph.node_defaults, node_values(graph.node_defaults))
-    unused.link(dict.fromkeys(graph.edge_attributes), ("dir",), is_measured=True)
+    unused.link(dict.fromkeys(graph.edge_attributes), ARROW_KEYS, is_measured=True)
     if graph.has_more_graphs:
         unused.part("all graphs but the first")
     for node, (line, attributes) in graph.nodes.items():
@@ -38,10 +38,12 @@ def _read(content: Content) -> NetworkFile:
         draft.radio.node(node, attributes, f"{content.name}, line {line}")
         unused.node(attributes, ("label", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
     for line, tail, head, values in graph.edges:
-        a, b = (head, tail) if values["dir"] == "back" else (tail, head)
+        at_tail = values["dir"] in ("back", "both") and values.get("arrowtail") != "none"
+        at_head = values["dir"] in ("forward", "both") and values.get("arrowhead") != "none"
+        a, b = (head, tail) if at_tail and not at_head else (tail, head)
         # In Graphviz, an empty value stands for no value.
-        given = {key: value for key, value in values.items() if value and key != "dir"}
-        draft.edge(a, b, given, f"{content.name}, line {line}", values["dir"] in ("forward", "back"))
+        given = {key: value for key, value in values.items() if value and key not in ARROW_KEYS}
+        draft.edge(a, b, given, f"{content.name}, line {line}", at_tail != at_head)
     draft.notes += unused.notes()
     return draft.finish("dot", content.name)
 

@@ -24,6 +24,8 @@ _ANGLE = re.compile(r"[<>]")
 _KEYWORDS = ("strict", "graph", "digraph", "subgraph", "node", "edge")
 _MOST_EDGES = 2 * MAX_LINKS
 """Each link may stand in both directions. `{a b} -- {c d}` multiplies, so the size of the file is no limit."""
+ARROW_KEYS = ("dir", "arrowtail", "arrowhead")
+"""The attributes that say which ends of an edge have arrowheads."""
 
 
 class _Token(NamedTuple):
@@ -34,7 +36,7 @@ class _Token(NamedTuple):
 
 
 class DotEdge(NamedTuple):
-    """An edge, with its signals, its delivery ratios and `dir`, which says which of its ends have arrowheads."""
+    """An edge, with its signals, its delivery ratios and its ARROW_KEYS, of which `dir` is always present."""
 
     line: int
     tail: str
@@ -108,7 +110,7 @@ def _end_of_html(text: str, start: int) -> int:
 
 
 def _of_edge(attributes: dict[str, str]) -> dict[str, str]:
-    return edge_values(attributes) | ({"dir": attributes["dir"]} if "dir" in attributes else {})
+    return edge_values(attributes) | {key: attributes[key] for key in ARROW_KEYS if key in attributes}
 
 
 def _merged(own: dict[str, str], defaults: dict[str, str]) -> dict[str, str]:

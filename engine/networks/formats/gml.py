@@ -17,6 +17,7 @@ from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
+from engine.networks.formats.yed import ARROWHEADS
 from engine.networks.network import Network
 
 _START = re.compile(
@@ -59,7 +60,10 @@ def _read(content: Content) -> NetworkFile:
     is_directed = 1 in _values_of(graph, "directed")
     for edge, where in edges:
         a, b = (_end(edge.get(end), f"{where}, {end}", ids, draft) for end in ("source", "target"))
-        draft.edge(a, b, with_defaults(edge, of_edges), where, _is_directed(edge, is_directed))
+        is_one_way = _is_directed(edge, is_directed)
+        if is_one_way and _arrowheads(edge.get("graphics")) == (True, False):
+            a, b = b, a
+        draft.edge(a, b, with_defaults(edge, of_edges), where, is_one_way)
         unused.link(edge, ("source", "target", "id", "key", "directed"), is_measured=True)
     draft.notes += unused.notes()
     return draft.finish("gml", file_name)
@@ -120,12 +124,20 @@ def _is_directed(edge: dict[str, Any], by_default: bool) -> bool:
         return by_default
     if "arrow" in graphics:
         return graphics["arrow"] not in ("none", "both")
-    # yEd and Cytoscape give every line a `fill`, and name the arrowhead of each end.
-    at_source, at_target = (
-        graphics.get(f"{end}arrow", graphics.get(f"{end}_arrow", 0)) not in (0, "none")
-        for end in ("source", "target")
-    )
+    at_source, at_target = _arrowheads(graphics)
+    # yEd and Cytoscape give every line a `fill`.
     return "fill" not in graphics or at_source != at_target
+
+
+def _arrowheads(graphics: object) -> tuple[bool, bool]:
+    """Return whether yEd, Cytoscape or Graphlet drew an arrowhead at an edge's source and at its target."""
+    style = graphics if isinstance(graphics, dict) else {}
+    return (
+        style.get("sourcearrow") in ARROWHEADS
+        or bool(style.get("source_arrow"))
+        or style.get("arrow") == "first",
+        style.get("targetarrow") in ARROWHEADS or bool(style.get("target_arrow")),
+    )
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:

@@ -8,6 +8,9 @@ from engine.networks.formats.xml_reader import local_name
 _LABELS = ("NodeLabel", "Label.Text")
 _SHAPES = ("Geometry", "RectD")
 
+ARROWHEADS = ("standard", "delta", "white_delta", "plain", "concave", "convex", "short")
+"""The shapes that point somewhere. Other shapes at the end of a line, such as circles and diamonds, give no direction."""
+
 
 def label_and_middle(node: Any) -> tuple[str | None, list[float]]:
     """Return the first label of a GraphML node that yEd drew, or None, and the centre [x, y] of its shape, or [].
@@ -37,7 +40,7 @@ def arrowheads(edge: Any) -> tuple[bool, bool] | None:
     arrows = next((part for part in edge.iter() if local_name(part.tag) == "Arrows"), None)
     if arrows is None:
         return None
-    return arrows.get("source", "none") != "none", arrows.get("target", "none") != "none"
+    return arrows.get("source") in ARROWHEADS, arrows.get("target") in ARROWHEADS
 
 
 def is_folder(node: Any) -> bool:
