@@ -40,7 +40,10 @@ def graph_in(tree: Any) -> JsonGraph | None:
     graph = next((found for shape in shapes if (found := shape(tree)) is not None), None)
     if graph is None:
         return None
-    is_directed = graph.is_directed or tree.get("directed") is True
+    # Graphology and Gephi's JSON state the type in `options`, and mark the undirected edges of a mixed graph.
+    options = tree.get("options")
+    has_directed_type = isinstance(options, dict) and options.get("type") in ("directed", "mixed")
+    is_directed = graph.is_directed or tree.get("directed") is True or has_directed_type
     return graph._replace(is_directed=is_directed, attributes=graph.attributes or tree.get("graph"))
 
 

@@ -111,6 +111,7 @@ def gml(first, second):
         gml('graphics [ arrow "both" ]', 'graphics [ arrow "first" ]').replace("1 target 2", "2 target 1"),
         "graph { a -- b; edge [dir=forward]; b -- c }",
         '{"graph": {"directed": true, "edges": [{"source": "a", "target": "b", "directed": false}, ["b", "c"]]}}',
+        '{"options": {"type": "mixed"}, "edges": [{"source": "a", "target": "b", "undirected": true}, ["b", "c"]]}',
         ",a,b,c\na,0,1,0\nb,1,0,1\nc,0,0,0\n",
         "src,dst,loss\na,b,0\nc,b,100%\nb,c,\n",
     ],
@@ -145,6 +146,14 @@ def test_a_graph_that_is_only_called_directed_has_two_way_links(text):
     found = read(text)
     assert arriving(found.topology) == {"ab": 1, "ba": 1, "bc": 1, "cb": 1}
     assert found.notes[0] == "directions left out: every link works both ways"
+
+
+@pytest.mark.parametrize("keys", [("lq", "nlq"), ("link_quality", "neighbor_link_quality")])
+def test_olsr_qualities_give_both_directions(keys):
+    """In OLSR, a router's link quality is the share of its neighbour's frames that it receives."""
+    link = {"source": "a", "target": "b", "properties": dict(zip(keys, (0.9, 0.4), strict=True))}
+    found = read(json.dumps({"type": "NetworkGraph", "nodes": [{"id": "a"}, {"id": "b"}], "links": [link]}))
+    assert (arriving(found.topology), found.notes) == ({"ab": 0.4, "ba": 0.9}, ())
 
 
 def test_a_zero_or_a_missing_direction_in_a_freifunk_map_is_only_unreported():
