@@ -18,7 +18,7 @@ from engine.documents.field_types import as_whole
 from engine.networks.explicit import Explicit
 from engine.networks.formats.cells import listed_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.titles import columns_of, is_id, is_loss, is_neighbour
+from engine.networks.formats.titles import columns_of, is_delivery_ratio, is_id, is_loss, is_neighbour
 from engine.networks.formats.unit_names import SECONDS, unit_in
 from ringcast._labels import Labels, builtin, text_of
 
@@ -93,12 +93,13 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
     options = dict(options)
     if "columns" not in options and (matrix := _as_matrix(frame, options.get("format"))) is not None:
         frame = matrix
-        # The name of an axis may say that the cells are losses. The corner cell of the CSV passes that on to the reader.
+        # The name of an axis may say that the cells are losses or ratios. The CSV's corner cell tells the reader.
         has_losses = any(is_loss(str(axis.name)) for axis in frame.axes)
         # If an extreme entry such as -1 may mean "no link", the reader is left to detect the kind of matrix.
         if not has_losses and not mark_in(frame.select_dtypes("number").fillna(0).to_numpy().tolist()):
             options.setdefault("format", "matrix")
-        frame = frame.rename_axis(index=["loss" if has_losses else ""]).reset_index()
+        ratios = (str(axis.name) for axis in frame.axes if is_delivery_ratio(str(axis.name)))
+        frame = frame.rename_axis(index=["loss" if has_losses else next(ratios, "")]).reset_index()
     else:
         frame = _with_flat_columns(frame)
         if _counts_index(frame, options.get("columns", ())):

@@ -36,15 +36,20 @@ _LOSSES = re.compile(r"(?<![a-z])(packet|paket)?(loss(es)?|verlust|plr|error rat
 _OTHER_MEASURES = re.compile(r"(?<![a-z])(dbm?|pdr|prr|delivery|path|propagation|weights?)(?![a-z])")
 
 
+def corner_of(table: Table, size: int) -> str:
+    """Return the top left cell of a matrix of `size` nodes, or "" unless it has names both above it and at its left."""
+    first_row = table.titles or table.rows[0].cells
+    return first_row[0][:100] if len(first_row) > size < len(table.rows) + bool(table.titles) else ""
+
+
 def doubt_of_losses(table: Table, entries: list[list[float]]) -> ScenarioError | None:
     """Return an error that asks whether a matrix holds losses instead of links, or None if nothing suggests that.
 
     A loss of 0 would be misread as "no link", and a total loss as a link. So the error needs a corner cell, sheet name
     or caption that mentions losses, and an entry of 0, or a largest entry of 1 or 100.
     """
-    first_row, size = table.titles or table.rows[0].cells, len(entries)
-    # The top left cell is a label only if the matrix has names both above it and at its left.
-    corner = first_row[0][:100] if len(first_row) > size < len(table.rows) + bool(table.titles) else ""
+    size = len(entries)
+    corner = corner_of(table, size)
     label = f"{corner} {table.sheet} {caption_of(table)}".lower()
     names_losses = is_loss(corner) or _LOSSES.search(re.sub(r"\bno (packet )?loss", "", label))
     if not names_losses or _OTHER_MEASURES.search(label):

@@ -11,7 +11,10 @@ from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, entry_in, is_name,
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.ratio_notes import corner_of
+from engine.networks.formats.tables.matrix_ratios import add_ratios
 from engine.networks.formats.tables.table import table_of
+from engine.networks.formats.titles import is_delivery_ratio
 
 MATRICES = ("matrix", "marked-matrix")
 
@@ -259,10 +262,14 @@ def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
     nodes = [draft.node(ids[name], content.name) for name in names]
     placeholder = mark_in(matrix.entries)
     no_link_values = (0, 0 if kind == "matrix" else placeholder)
-    for i, j in _linked_pairs(matrix.entries, no_link_values):
-        is_directed = matrix.entries[j][i] in no_link_values
-        draft.edge(nodes[i], nodes[j], {}, content.name, is_directed)
-    draft.notes += _notes_on(matrix, placeholder, skips_mark=any(no_link_values))
+    pairs = list(_linked_pairs(matrix.entries, no_link_values))
+    corner = corner_of(table, len(matrix.entries))
+    if has_ratios := is_delivery_ratio(corner):
+        add_ratios(draft, table, nodes, matrix.entries, pairs, no_link_values)
+    else:
+        for i, j in pairs:
+            draft.edge(nodes[i], nodes[j], {}, content.name, matrix.entries[j][i] in no_link_values)
+    draft.notes += _notes_on(matrix, placeholder, any(no_link_values), has_ratios)
     read_as = _rows_of_nodes(table, matrix).read_as("an adjacency matrix", {})
     return replace(draft.finish(kind, content.name), read_as=read_as)
 
@@ -284,7 +291,7 @@ def _linked_pairs(entries: list[list[float]], gaps: tuple[float, float]) -> Iter
                 yield i, j
 
 
-def _notes_on(matrix: Matrix, mark: float, skips_mark: bool) -> Iterator[str]:
+def _notes_on(matrix: Matrix, mark: float, skips_mark: bool, has_ratios: bool) -> Iterator[str]:
     """Yield a note on everything in the matrix that the network does not keep.
 
     `mark` is an entry such as -1 that may mean "no link", or 0 if there is none; `skips_mark` says that it was read so.
@@ -293,11 +300,13 @@ def _notes_on(matrix: Matrix, mark: float, skips_mark: bool) -> Iterator[str]:
         yield f"totals left out: {', '.join(matrix.totals)[:100]}"
     if not matrix.names:
         yield "an adjacency matrix without names: its nodes count from 0"
-    if not matrix.is_binary:
+    if not (matrix.is_binary or has_ratios):
         excluded = "0"
         if mark:
             excluded = f"0 and {mark:g}" if skips_mark else f"0, even {mark:g},"
         yield f"weights were left out: every entry other than {excluded} is a link"
+        if all(0 <= value <= 1 for value in chain(*matrix.entries)):
+            yield "if the entries are delivery ratios, name the rows and columns, and write pdr in the top left cell"
     if not matrix.is_symmetric:
         yield "the matrix is not symmetric: each entry leads from its row to its column"
 

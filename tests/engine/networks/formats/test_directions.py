@@ -156,6 +156,19 @@ def test_olsr_qualities_give_both_directions(keys):
     assert (arriving(found.topology), found.notes) == ({"ab": 0.4, "ba": 0.9}, ())
 
 
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("pdr,a,b,c\na,0,0.9,0\nb,0.2,0,0.5\nc,0,0,0\n", {"ab": 0.9, "ba": 0.2, "bc": 0.5}),
+        ("PRR,a,b,c\na,,90,\nb,1,,50\nc,,,\n", {"ab": 0.9, "ba": 0.01, "bc": 0.5}),
+        ("pdr,a,b,c\na,0%,1%,0%\nb,0%,0%,1%\nc,0%,0%,0%\n", {"ab": 0.01, "bc": 0.01}),
+        ("pdr,a,b,c\na,,0.9,0\nb,,,0.5\nc,,,\n", {"ab": 0.9, "ba": 0.9, "bc": 0.5, "cb": 0.5}),
+    ],
+)
+def test_a_matrix_of_delivery_ratios_keeps_them(text, expected):
+    assert arriving(read(text).topology) == expected
+
+
 def test_a_zero_or_a_missing_direction_in_a_freifunk_map_is_only_unreported():
     links = [
         {"source": "a", "target": "b", "source_tq": 0.5, "target_tq": 0},

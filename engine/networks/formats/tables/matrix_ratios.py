@@ -1,0 +1,31 @@
+"""Reads the entries of a matrix as delivery ratios, from the node of each row to the node of each column."""
+
+from itertools import chain
+
+from engine.networks.formats.draft import Draft
+from engine.networks.formats.parsed_table import Table
+from engine.networks.formats.ratio_notes import corner_of
+from engine.networks.formats.titles import is_percent
+
+
+def add_ratios(
+    draft: Draft,
+    table: Table,
+    nodes: list[str],
+    entries: list[list[float]],
+    pairs: list[tuple[int, int]],
+    gaps: tuple[float, float],
+) -> None:
+    """Link the `pairs` of indices. An entry among the `gaps` is a dead direction. Raises ScenarioError."""
+    cells = set(chain.from_iterable(row.cells[1:] for row in table.rows))
+    says_percent = is_percent(corner_of(table, len(nodes))) or any("%" in cell for cell in cells)
+    is_in_percent = says_percent or any(max(entries[i][j], entries[j][i]) >= 2 for i, j in pairs)
+    # People fill in only one half of a symmetric matrix.
+    is_half = "" in cells and (all(i >= j for i, j in pairs) or all(i <= j for i, j in pairs))
+    is_half = is_half and all(entries[j][i] in gaps for i, j in pairs if i != j)
+    for i, j in pairs:
+        for row, column in dict.fromkeys(((i, j), (j, i))):
+            if (entry := entries[row][column]) not in gaps:
+                where = f"{table.name}, row {nodes[row]}, column {nodes[column]}"
+                ratio = {"pdr": f"{entry}%" if is_in_percent else entry}
+                draft.edge(nodes[row], nodes[column], ratio, where, is_directed=not is_half)
