@@ -9,6 +9,7 @@ from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import DATA, Row, Table
 from engine.networks.formats.tables.delimiters import BLANK
+from engine.networks.formats.tables.edges import add_edges, networkx_edges
 from engine.networks.formats.tables.table import table_of
 
 _MARKS = ("", ":", "->")
@@ -105,7 +106,13 @@ def _with_whole_names(table: Table) -> list[Row]:
 
 def read_lists(content: Content) -> NetworkFile:
     """Read an adjacency list that has one line for each node."""
-    return _network(table_of(content), lists_in(table_of(content)), "adjlist", [])
+    table = table_of(content)
+    rows = lists_in(table)
+    draft, ids = _with_nodes(table, rows)
+    for row in rows:
+        for cell in row.cells[1:]:
+            draft.link(ids[row.cells[0]], ids[cell], table.where(row))
+    return _network(draft, table, "adjlist")
 
 
 def read_blocks(content: Content) -> NetworkFile:
@@ -115,21 +122,28 @@ def read_blocks(content: Content) -> NetworkFile:
     if rows is None:
         allowed = "a node and the number of its neighbours, then a line for each of them"
         raise ScenarioError(content.name, content.text[:40], allowed, "not a multiline adjacency list")
-    notes = ["attributes of links were left out"] if "{'" in content.text else []
-    return _network(table, rows, "multiline-adjlist", notes)
+    draft, ids = _with_nodes(table, rows)
+    starts = {row.line for row in rows}
+    lines = (row.line for row in table.rows if row.line not in starts)
+    pairs = ((ids[row.cells[0]], ids[cell]) for row in rows for cell in row.cells[1:])
+    add_edges(draft, networkx_edges(content, list(zip(lines, pairs, strict=True))))
+    return _network(draft, table, "multiline-adjlist")
 
 
-def _network(table: Table, rows: list[Row], kind: str, notes: list[str]) -> NetworkFile:
-    """Return the network of rows that each hold a node followed by its neighbours. `kind` is the format's name.
+def _with_nodes(table: Table, rows: list[Row]) -> tuple[Draft, dict[str, str]]:
+    """Return a draft with the nodes of rows that each hold a node and its neighbours, and the id for each cell.
 
     The rows' own nodes are added first, so that the nodes keep the order of the rows.
     """
-    draft = Draft(notes=[*table.notes, *notes])
+    draft = Draft(notes=list(table.notes))
     ids = table.ids((cell for row in rows for cell in row.cells), draft.notes)
     for row in rows:
         draft.named(ids[row.cells[0]], table.where(row))
     for row in rows:
-        where = table.where(row)
         for cell in row.cells[1:]:
-            draft.link(ids[row.cells[0]], draft.named(ids[cell], where), where)
+            draft.named(ids[cell], table.where(row))
+    return draft, ids
+
+
+def _network(draft: Draft, table: Table, kind: str) -> NetworkFile:
     return replace(draft.finish(kind, table.name), read_as=table.read_as("an adjacency list", {}))

@@ -35,6 +35,20 @@ def rows_of_arrows(lines: list[str]) -> list[Row]:
     return rows
 
 
+def directions_in(line: str) -> list[int]:
+    """Return 1 for each arrow in the line that points to the right, -1 to the left, and 0 both ways or nowhere.
+
+    >>> directions_in("a -> b <- c <-> d -- e")
+    [1, -1, 0, 0]
+    """
+    marks = (found[0] for found in _ARROW.finditer(_body_of(line)))
+    return [(mark[-1] in ">→⇒⟶") - (mark[0] in "<←") for mark in marks]
+
+
+def _body_of(line: str) -> str:
+    return line.partition(" # ")[0].strip().removesuffix(";")
+
+
 def _rows_of_line(line: str) -> list[list[str]]:
     """Return the cells of each link in the line, its single id, or nothing if the line is something else."""
     ends, has_weight = _split_at_arrows(line)
@@ -52,9 +66,8 @@ def _split_at_arrows(line: str) -> tuple[list[str], bool]:
     >>> _split_at_arrows('"a" -> b: 0.5;')
     (['a', 'b'], True)
     """
-    body = line.partition(" # ")[0].strip().removesuffix(";")
     # Each arrow becomes a line break. Group 1 restores the id that the pattern consumes in a link such as `12-13`.
-    ends = [end.strip() for end in _ARROW.sub(r"\1\n", body).split("\n")]
+    ends = [end.strip() for end in _ARROW.sub(r"\1\n", _body_of(line)).split("\n")]
     weight = _WEIGHT.fullmatch(ends[-1][:200]) if len(ends) > 1 else None
     if weight:
         # The pattern has three alternatives, each of which captures the id before the weight.

@@ -24,6 +24,7 @@ MAX_LINE = 10_000
 _COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|#[/!-]")
 _SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
 _DATA = re.compile(r"[\s,;|]\{(?:['\"](?=[^:{]*:)|\}$)")
+_ATTRIBUTE = re.compile(r"""[{,] ?(['"])([^'"]{1,100})\1: ?(?:np\.\w+\()?('[^']*'|"[^"]*"|[^,(){}]*)""")
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
 _FAILED = re.compile("|".join(map(re.escape, FAILED)))
 _SPECIAL = re.compile(r'[",;#(]')
@@ -55,7 +56,7 @@ def rows_in(content: Content) -> Rows:
 
 def _divided(content: Content) -> tuple[list[Row], str]:
     """Return the rows of the text and their delimiter, which is `->` for arrows. Raises ScenarioError."""
-    lines, declared_divider = _without_preamble(content, _lines_of(content.text))
+    lines, declared_divider = _without_preamble(content, lines_of(content.text))
     _check_line_length(content, lines)
     if content.text.startswith(OUR_EDGE_LIST):
         return _by_blanks(content, lines), BLANK
@@ -75,10 +76,10 @@ def _divided(content: Content) -> tuple[list[Row], str]:
     return _split(content, lines, divider)
 
 
-def _lines_of(text: str) -> list[str]:
+def lines_of(text: str) -> list[str]:
     """Return the lines. The output of `print(graph.edges)` or `print(array)` gets one line for each link or row.
 
-    >>> _lines_of("[(1, 2), (2, 3)]")
+    >>> lines_of("[(1, 2), (2, 3)]")
     ['(1, 2)', '(2, 3)']
     """
     if text.lstrip().startswith("[("):
@@ -137,6 +138,17 @@ def _split(content: Content, lines: list[str], divider: str) -> tuple[list[Row],
     if divider == BLANK:
         return _by_blanks(content, lines), BLANK
     return _by_divider(content, lines, divider), divider
+
+
+def attributes_in(line: str) -> dict[str, str]:
+    """Return the attributes that NetworkX has written in braces at the end of a line, as texts.
+
+    >>> attributes_in("a b {'pdr': np.float64(0.9), 'kind': 'wifi, 5 GHz'}")
+    {'pdr': '0.9', 'kind': 'wifi, 5 GHz'}
+    """
+    start = _DATA.search(line)
+    found = _ATTRIBUTE.findall(line, start.start()) if start else []
+    return {name: value.strip("'\" ") for _, name, value in found}
 
 
 def _unwrapped(line: str) -> str:

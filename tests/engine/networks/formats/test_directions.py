@@ -3,6 +3,7 @@
 import json
 
 import networkx as nx
+import numpy as np
 import pytest
 
 import ringcast
@@ -69,6 +70,21 @@ def test_each_direction_delivers_what_the_graph_says(name):
         assert (arriving(topology), kind_settings(topology)) == (expected, {"kind": "measured"}), edges
 
 
+@pytest.mark.parametrize("write", [nx.generate_edgelist, nx.generate_multiline_adjlist])
+def test_the_lists_of_networkx_keep_the_ratios_in_their_braces(write):
+    edges = [("a", "b", {"pdr": np.float64(0.9), "kind": "wifi"}), ("b", "c", {"loss": 0.5}), ("c", "d", {})]
+    both_ways = {"ab": 0.9, "ba": 0.9, "bc": 0.5, "cb": 0.5, "cd": 1, "dc": 1}
+    assert arriving(from_text(write)(nx.Graph(edges))) == both_ways
+    found = read("\n".join(write(nx.DiGraph([*edges, ("b", "a", {"pdr": 0.2})]))))
+    assert arriving(found.topology) == {"ab": 0.9, "ba": 0.2, "bc": 0.5, "cd": 1}
+    assert "attributes of links left out: kind" in found.notes
+
+
+def test_gephis_types_give_the_directions_of_a_tables_ratios():
+    found = read("Source,Target,Type,pdr\na,b,Undirected,0.9\nb,c,Directed,0.5\nc,d,Directed,0\n")
+    assert arriving(found.topology) == {"ab": 0.9, "ba": 0.9, "bc": 0.5}
+
+
 def graphml(edges, keys="", default="directed"):
     return (
         f'<graphml xmlns:y="y">{keys}<graph edgedefault="{default}"><node id="a"/><node id="b"/>'
@@ -113,6 +129,11 @@ def gml(first, second):
         '{"graph": {"directed": true, "edges": [{"source": "a", "target": "b", "directed": false}, ["b", "c"]]}}',
         '{"options": {"type": "mixed"}, "edges": [{"source": "a", "target": "b", "undirected": true}, ["b", "c"]]}',
         ",a,b,c\na,0,1,0\nb,1,0,1\nc,0,0,0\n",
+        "a <-> b -> c\n",
+        "a -- b\n# the weak radio\nc <- b\n",
+        "a → b\nb → a\nb → c\nd\n",
+        "Source,Target,Type\na,b,Undirected\nb,c,Directed\n",
+        "a b {}\nb a {}\nb c {}\n",
         "src,dst,loss\na,b,0\nc,b,100%\nb,c,\n",
     ],
 )
@@ -137,6 +158,8 @@ def test_pajek_and_tossim_keep_a_one_way_link(text, last):
     "text",
     [
         "digraph { a -> b -> c }",
+        "a -> b -> c",
+        "Source,Target,Type\na,b,Directed\nb,c,Directed\n",
         graphml(yed_edge("a", "b", "none", "standard") + yed_edge("b", "c", "none", "standard")),
         gexf('<edge source="a" target="b"/><edge source="b" target="c"/>'),
         ",a,b,c\na,0,1,0\nb,0,0,1\nc,0,0,0\n",
