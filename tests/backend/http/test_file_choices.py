@@ -153,3 +153,11 @@ def test_the_upload_preview_shows_the_column_meanings_that_the_user_chose(server
     data = b"source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n"
     found = server.http.post("/api/networks", params={"columns": columns}, content=data).json()
     assert found["preview"]["columns"] == ["source", "target", *roles]
+
+
+def test_an_uploaded_graph_keeps_its_directions_losses_and_defaults(server):
+    text = b"digraph { node [role=router]; edge [pdr=0.5]; a -> b; b -> a [pdr=0.2]; b -> c }"
+    topology = server.http.post("/api/networks", content=text).json()["topology"]
+    assert topology["links"] == [["a", "b"], ["b", "c"]]
+    assert topology["quality"] == [[0.5, 0.2], [0.5, 1e-6]]
+    assert {node["role"] for node in topology["nodes"]} == {"router"}

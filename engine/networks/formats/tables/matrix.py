@@ -307,7 +307,7 @@ def _notes_on(matrix: Matrix, mark: float, skips_mark: bool, has_ratios: bool) -
         yield f"weights were left out: every entry other than {excluded} is a link"
         if all(0 <= value <= 1 for value in chain(*matrix.entries)):
             yield "if the entries are delivery ratios, name the rows and columns, and write pdr in the top left cell"
-    if not matrix.is_symmetric:
+    if not (matrix.is_symmetric or has_ratios):
         yield "the matrix is not symmetric: each entry leads from its row to its column"
 
 

@@ -4,6 +4,7 @@ import json
 
 import networkx as nx
 import numpy as np
+import pandas as pd
 import pytest
 
 import ringcast
@@ -190,6 +191,13 @@ def test_olsr_qualities_give_both_directions(keys):
 )
 def test_a_matrix_of_delivery_ratios_keeps_them(text, expected):
     assert arriving(read(text).topology) == expected
+
+
+def test_a_data_frame_whose_axis_is_named_pdr_keeps_its_ratios():
+    frame = pd.DataFrame([[0, 0.9, 0], [0.7, 0, 0.5], [0, 0.6, 0]], [*"abc"], [*"abc"]).rename_axis("pdr")
+    run = ringcast.run(topology=frame, protocol="flooding", duration_s=60)
+    topology = load_topology(run.report["scenario"]["topology"])
+    assert arriving(topology) == {"ab": 0.9, "ba": 0.7, "bc": 0.5, "cb": 0.6}
 
 
 def test_a_zero_or_a_missing_direction_in_a_freifunk_map_is_only_unreported():
