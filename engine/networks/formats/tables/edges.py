@@ -30,8 +30,10 @@ def _type_column(table: Table) -> list[int]:
 
 def columns_of_edges(table: Table) -> list[int]:
     """Return the columns that `edges_in` reads. After arrows, the cell DATA stands for a weight, which is not read."""
-    braces = {len(row.cells) - 1 for row in table.rows if row.cells[-1] == DATA and table.divider != "->"}
-    return _type_column(table) or list(braces)
+    if columns := _type_column(table):
+        return columns
+    cells = {(k, cell == DATA) for row in table.rows for k, cell in enumerate(row.cells) if cell}
+    return [k for k, is_data in cells if is_data and (k, False) not in cells and table.divider != "->"]
 
 
 def edges_in(content: Content, table: Table, ends: Sequence[Sequence[str]]) -> list[Edge]:

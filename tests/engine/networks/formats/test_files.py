@@ -218,7 +218,9 @@ def test_edge_lists_may_have_comments_weights_quotes_and_isolated_nodes() -> Non
     found = open_file(text).network
     assert [node.id for node in found.topology.nodes] == ["a", "b", "b x", "c", "lonely", "d", "e"]
     assert found.topology.links == (("a", "b"), ("b x", "c"), ("d", "e"))
-    assert found.notes == ("columns left out: column 3",)
+    assert found.notes[:2] == ("columns left out: column 3", "attributes of links left out: weight")
+    assert len(found.notes) == 3
+    assert "weight will not be simulated" in found.notes[2]
     headed = open_file(b"source,target\n1,2\n2,3\n", "edges.csv").network.topology
     assert [node.id for node in headed.nodes] == ["1", "2", "3"]
 
