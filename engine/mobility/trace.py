@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from math import inf
 from typing import Annotated, Literal, TypeAlias
 
@@ -46,6 +47,11 @@ class Trace(Mobility):
         exclude_if=lambda jumps: not jumps,  # documents without it stay readable for older versions
         description="nodes stay until the time of their next waypoint and then jump there, as in Cooja",
     )
+
+    def first_move_s(self) -> float:
+        """Return the time at which the first node leaves a waypoint, or infinity."""
+        legs = (leg for stops in self.paths.values() for leg in pairwise(stops))
+        return min(((b if self.jumps else a)[0] for a, b in legs if a[1:] != b[1:]), default=inf)
 
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the given paths. Raises ScenarioError for an unknown node or a step back in time."""

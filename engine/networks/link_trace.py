@@ -1,6 +1,7 @@
 """Defines link traces: the delivery ratios over time of each link of an explicit network."""
 
 from collections.abc import Sequence
+from math import inf
 from operator import attrgetter
 from typing import Annotated, Self, TypeAlias
 
@@ -55,6 +56,11 @@ class LinkTrace(Part):
         if (count := sum(map(len, self.ratios))) > MAX_LINK_CHANGES:
             raise invalid(f"{count:,} changes of links", f"at most {MAX_LINK_CHANGES:,}")
         return self
+
+    def first_change_s(self) -> float:
+        """Return the second of the run at which the first link changes after the start, or infinity."""
+        times = (change[0] for history in self.ratios for change in history if change[0] > self.start_s)
+        return (min(times, default=inf) - self.start_s) / self.speed if self.speed else inf
 
     def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:
         """Return the changes, with their times converted to seconds of the run. `links` and `ids` are the topology's."""

@@ -4,7 +4,7 @@ The choices depend on the network and the radio, and never on the protocol, so t
 Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from itertools import count
 from math import ceil
 from typing import Any, cast
@@ -19,6 +19,8 @@ from engine.core.declare import Role
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
+from engine.mobility.trace import Trace
+from engine.networks.explicit import Explicit
 from engine.networks.network import Network, central_node, depths
 from engine.networks.node_choice import ShareOfNodes
 from engine.networks.random_networks import Geometric
@@ -37,6 +39,8 @@ MOST_LOAD, NEIGHBOURS = 0.2, 10
 """Flooding all publications may take this share of the air time around a node with this many neighbours."""
 PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
+FEWEST_PUBLICATIONS = 5
+"""A low written rate lengthens the run to this many publications of each publisher."""
 SETTLING_PERIODS, PERIODS_PER_HOP = 30, 1.8
 """PSVR starts most slowly: it builds its ring hop by hop, and then waits until the leases of earlier rings expire."""
 HEALING_PERIODS = 100
@@ -138,11 +142,24 @@ def start_up_s(scenario: Scenario, network: Network) -> float:
 
 
 def _duration_s(scenario: Scenario, begin_s: float) -> float:
-    """Return the end of the measured span that begins at `begin_s`, or a later time that includes all commands."""
+    """Return the end of the measured span that begins at `begin_s`, or a later time that leaves nothing out."""
     radio, workload = scenario.radio, scenario.workload
-    ends_s = [begin_s + _span_s(radio), (workload.end_s or 0.0) if workload else 0.0]
+    ends_s = [begin_s + _span_s(radio)]
+    ends_s += (ceil(t) + _span_s(radio) for t in _first_changes_s(scenario) if t < MAX_TIME_S)
     ends_s += (_including(event, radio) for event in scenario.events)
+    if workload is not None:
+        ends_s.append(workload.end_s or 0.0)
+        if rate := written(workload, "rate_per_s"):
+            ends_s.append(begin_s + ceil(min(MAX_TIME_S, FEWEST_PUBLICATIONS / rate)))
     return float(min(MAX_TIME_S, max(ends_s)))
+
+
+def _first_changes_s(scenario: Scenario) -> Iterator[float]:
+    """Yield the times at which the traces of links and of movements first change the network, which may be infinite."""
+    if isinstance(scenario.topology, Explicit) and scenario.topology.trace:
+        yield scenario.topology.trace.first_change_s()
+    if isinstance(scenario.mobility, Trace):
+        yield scenario.mobility.first_move_s()
 
 
 def _span_s(radio: Radio) -> int:

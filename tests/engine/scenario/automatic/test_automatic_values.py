@@ -177,6 +177,31 @@ def test_the_automatic_duration_includes_a_late_command():
         assert started(document(workload=TRAFFIC, events=events)).scenario.duration_s == 500
 
 
+def test_the_automatic_duration_includes_a_late_movement():
+    placed = {"kind": "explicit", "nodes": [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 10, "y": 0}]}
+    mobility = {"kind": "trace", "paths": {"b": [[0, 10, 0], [500, 10, 0], [600, 210, 0]]}}
+    traffic = {"publishers": ["a"], "subscribers": ["b"], "publications": "periodic"}
+    given = document(placed | {"range_m": 30}, workload=traffic, mobility=mobility)
+    report = finished(given)
+    # The traffic lasts from 40 s to 800 s, and b leaves the range at 510 s.
+    assert report["scenario"]["duration_s"] == 800
+    assert report["delivery"]["delivered"] == pytest.approx(47, abs=1)
+    (warning,) = finished(given | {"duration_s": 100})["warnings"]
+    assert "the first node moves at 500 s, after the end" in warning
+
+
+@pytest.mark.parametrize(("speed", "duration_s"), [(1, 700), (2, 500), (0, 340)])
+def test_the_automatic_duration_includes_the_first_change_of_a_link(speed, duration_s):
+    trace = {"ratios": [[[0, 1, 1], [500, 0, 0], [9000, 1, 1]]], "start_s": 100, "speed": speed}
+    given = document(PAIR | {"trace": trace}, workload={"start_s": 40})
+    assert started(given).scenario.duration_s == duration_s
+
+
+def test_the_automatic_duration_has_room_for_hourly_publications():
+    report = finished(document(workload={"rate_per_s": 1 / 3600, "publications": "periodic"}))
+    assert report["delivery"]["delivered"] == 5
+
+
 def test_a_live_command_writes_no_automatic_value_that_it_does_not_change():
     given = document(workload=TRAFFIC)
     run = started(given)
