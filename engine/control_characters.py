@@ -51,7 +51,8 @@ class _Terminal:
 def guarded(stream: TextIO) -> TextIO:
     """Return a stream that escapes control characters if it leads to a terminal. Pipes and files get the text as it is."""
     # Python has no standard streams if they were closed before its start.
-    return cast(TextIO, _Terminal(stream)) if stream is not None and stream.isatty() else stream
+    is_terminal = bool(stream) and stream.isatty()
+    return cast(TextIO, _Terminal(stream)) if is_terminal else stream
 
 
 def unguarded(stream: TextIO) -> TextIO:
