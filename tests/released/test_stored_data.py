@@ -265,6 +265,7 @@ def test_an_unfinished_sweep_of_an_older_engine_is_not_resumed_and_keeps_its_row
     assert {file: file.read_bytes() for file in folder.rglob("*.parquet")} == before != {}
 
 
+@pytest.mark.filterwarnings("ignore::UserWarning")  # the runs end at a change of their trace
 @each_version("half-sweep")
 def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished_version(version):
     with pytest.warns(UserWarning, match="old definition"):
@@ -272,10 +273,7 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
     with pytest.warns(UserWarning, match="old definition|runs"):
         half = read_sweep(HERE / version / "half-sweep")
     assert len(half.rows) < len(whole)
-    for number, digest in zip(whole["run"], whole["digest"], strict=True):
-        run = Run(load_scenario(half.scenario(number)))
-        run.advance(run.scenario.duration_s)
-        assert run.digest == digest
+    assert [half.reproduce(run).digest for run in whole["run"]] == whole["digest"].tolist()
 
 
 @each_version("exported.parquet")
