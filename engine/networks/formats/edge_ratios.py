@@ -112,14 +112,16 @@ class EdgeRatios:
             notes.insert(0, "directions left out: every link works both ways")
         keeps_directions = has_ratios or not (are_ignored or has_signals)
         qualities = {link: self._quality(link, keeps_directions) for link in links}
+        unrated = {link for link, x in qualities.items() if x is not None and not any(x)}
         counts = {
             "links that deliver nothing left out": sum(x is None for x in qualities.values()),
             "links that work in one direction only": sum(NEVER in (x or ()) for x in qualities.values()),
-            "links without a delivery ratio count as lossless": bool(self._measured)
-            and sum(x == (0, 0) for x in qualities.values()),
+            "links without a delivery ratio count as lossless": len(unrated) if self._measured else 0,
         }
         notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
-        return {link: x for link, x in qualities.items() if x != (0, 0) or self._has_transmit_qualities}
+        return {
+            link: x for link, x in qualities.items() if link not in unrated or self._has_transmit_qualities
+        }
 
     def _quality(self, link: _Ends, keeps_directions: bool) -> _Quality | None:
         """Return the quality of a link as a topology has it, with 0 for "not reported", or None if the link is dead."""
