@@ -4,6 +4,7 @@ import base64
 import json
 import zlib
 
+import networkx as nx
 import pytest
 
 from backend.jobs import folders
@@ -12,6 +13,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.ignored import ignored_warnings
+from engine.scenario.public import public_scenario
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.sweeps.public import public_sweep
@@ -90,3 +92,30 @@ def test_visitors_get_a_sweep_without_the_origins_of_its_base_and_its_axes(tmp_p
     for public in (public_sweep(sweep), json.loads(folders.read_document(tmp_path, "earlier"))):
         assert json.dumps(public).count('"barn"') == 3
         assert not has_place(public)
+
+
+def graph_files(graph):
+    dot = "".join(f'{v} [pos="{x},{graph.nodes[v]["y"]}"];' for v, x in graph.nodes(data="x"))
+    yield from ("\n".join(write(graph)) for write in (nx.generate_graphml, nx.generate_gml, nx.generate_gexf))
+    yield json.dumps(nx.node_link_data(graph, edges="links"))
+    yield f"graph {{ {dot} home -- barn }}"
+
+
+def test_x_and_y_in_degrees_are_projected_in_every_graph_format():
+    graph = nx.Graph([("home", "barn")])
+    graph.add_node("home", x=9.345678, y=47.123456)
+    graph.add_node("barn", x=9.345678, y=47.133456)
+    for text in graph_files(graph):
+        document = on_map(text.encode())
+        home, barn = document["topology"]["nodes"]
+        # A hundredth of a degree of latitude is 1.11 km, and y grows to the south.
+        assert (home["y"] - barn["y"], document["topology"]["unit"]) == (pytest.approx(1.11, abs=0.01), "km")
+        assert document["topology"]["origin"]["latitude"] == pytest.approx(47.128, abs=0.001)
+        assert not has_place(public_scenario(document))
+
+
+def test_x_and_y_that_repeat_the_degrees_of_distant_nodes_are_projected():
+    places = {"home": (47.123456, 9.345678), "barn": (52.5, 13.4)}
+    nodes = [{"id": v, "x": lon, "y": lat, "lat": lat, "lon": lon} for v, (lat, lon) in places.items()]
+    document = on_map(json.dumps({"nodes": nodes, "links": [{"source": "home", "target": "barn"}]}).encode())
+    assert not has_place(public_scenario(document))

@@ -143,7 +143,7 @@ class Draft:
             self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
         if self.origin is not None and not self.in_degrees:
             self.notes.append(f"x and y were read as metres to the east and south of {self.origin}")
-        network = network_draft.Draft(notes=list(self.notes), origin=self.origin)
+        network = network_draft.Draft(notes=list(self.notes), origin=self.origin, knows_unit=True)
         for index, node in ids.items():
             # A node starts at the x and y of its first waypoint, which is (t, x, y).
             network.node(node, name, position=self.stops[index][0][1:])

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
+from engine.networks.formats.geography import is_site
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
@@ -97,7 +98,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
     if area is None:
         return known
     # The values are within the range of degrees, but without further evidence they are taken as metres.
-    if not (unit or area.has_degree_sign or area.is_site_on_map):
+    if not (unit or area.has_degree_sign or is_site(area.extent, area.distance)):
         if is_titled and area.resembles_degrees:
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
         return known
@@ -120,11 +121,6 @@ class _Area(NamedTuple):
     @property
     def has_degree_sign(self) -> bool:
         return any("°" in cell for cell in self.cells)
-
-    @property
-    def is_site_on_map(self) -> bool:
-        """Whether, in metres, all nodes would lie within half a metre of each other but far from the origin."""
-        return 0 < self.extent < 0.5 and self.distance > max(1.0, 20 * self.extent)
 
     @property
     def resembles_degrees(self) -> bool:

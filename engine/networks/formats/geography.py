@@ -54,6 +54,21 @@ def _degrees(value: object, sides: str) -> float | None:
     return float(value)
 
 
+def is_site(extent: float, distance: float) -> bool:
+    """Return whether an area is in degrees, because in metres it would span under half a metre, far from (0, 0)."""
+    return 0 < extent < 0.5 and distance > max(1.0, 20 * extent)
+
+
+def places_at(points: Sequence[tuple[float, float]]) -> list[Place] | None:
+    """Return the places if all x and y are the degrees of one site. x is the longitude, unless y cannot be a latitude."""
+    xs, ys = zip(*points, strict=True)
+    if not is_site(max(max(xs) - min(xs), max(ys) - min(ys)), max(map(abs, xs + ys))):
+        return None
+    pairs = zip(xs, ys, strict=True) if max(map(abs, ys)) > 90 else zip(ys, xs, strict=True)
+    places = [(north, east) for north, east in pairs if abs(north) <= 90 and abs(east) <= 180]
+    return places if len(places) == len(points) else None
+
+
 def origin_of(places: Sequence[Place]) -> GeoOrigin:
     """Return the origin that `flat` uses for these coordinates, or that of `on_globe` if they are too far apart."""
     latitudes = [latitude for latitude, _ in places]
