@@ -173,8 +173,8 @@ def test_cooja_motes_move_on_the_network_of_their_simulation() -> None:
     assert found.mobility.paths == {"7": ((0, 1, 0), (0.25, 1.5, 0)), "9": ((0, 2, 0),)}
 
 
-def test_a_cooja_simulation_without_a_radio_range_is_marked_as_needing_a_range() -> None:
-    found = open_file(CSC.replace("transmitting_range", "obstacles").encode()).network
+def test_a_cooja_simulation_without_a_radio_medium_is_marked_as_needing_a_range() -> None:
+    found = open_file(CSC.replace("radiomedium>", "note>").encode()).network
     assert found.needs_range
 
 
