@@ -6,10 +6,9 @@ from contextlib import suppress
 
 from starlette.types import Message, Send
 
-from backend.errors import Refusal
 from backend.http.errors import answer
 from backend.http.static_files import CHUNK_BYTES
-from backend.http.turns import RETRY_S
+from backend.http.turns import busy_with
 from backend.live.hosting.slots import VISITOR, Visitor
 
 SMALL_ANSWER = 250_000
@@ -44,9 +43,8 @@ class LargeAnswers:
         """Send a response in chunks, or a refusal in its place."""
         visitor = VISITOR.get()
         if self._bytes[visitor] >= PER_VISITOR or self._bytes.total() >= IN_ALL:
-            message = "the server is busy sending other large responses"
-            busy = Refusal(503, "server", None, "another attempt in a few seconds", message)
-            refusal = answer(busy.status, busy.error, RETRY_S)
+            busy = busy_with("other large responses")
+            refusal = answer(busy.status, busy.error, busy.retry_s)
             start, body = (
                 {**start, "status": busy.status, "headers": refusal.raw_headers},
                 bytes(refusal.body),

@@ -1,7 +1,5 @@
 """Lets each route declare which process handles it and what it costs in rate limits, and enforces both."""
 
-import asyncio
-from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack
 from enum import Enum
@@ -9,16 +7,16 @@ from functools import partial
 from typing import Any, TypeAlias, TypeVar
 
 from fastapi import APIRouter, Depends
-from starlette.datastructures import Headers
 from starlette.routing import BaseRoute, Match
-from starlette.types import ASGIApp, Message, Receive, Scope, Send
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.errors import ErrorBody, Refusal
 from backend.http.asking import asking
 from backend.http.errors import answer, refusals
+from backend.http.held_bodies import HeldBodies
 from backend.http.large_answers import LargeAnswers
 from backend.http.rate_limits import BROWSER, Rates, networks_of
-from backend.http.turns import Places, Turns
+from backend.http.turns import Turns
 from backend.live.hosting.slots import VISITOR, Visitor
 from backend.settings import Settings
 
@@ -45,8 +43,6 @@ class Cost(Enum):
 _OF_SESSION = Where.SESSION, Where.SESSION_OR_DISK
 METHOD_REFUSALS = {"POST": (400, 403, 413), "DELETE": (403,)}
 """The statuses with which the guard and the body parser may answer before any route runs."""
-SMALL_BODY = 250_000
-"""A body with more bytes is read only in its visitor's turn, because it stays in memory until it is answered."""
 
 F = TypeVar("F", bound=Callable[..., Any])
 Forward: TypeAlias = Callable[[Where, str, Scope, Receive, Send], Awaitable[None]]
@@ -104,7 +100,7 @@ class Dispatcher:
     ) -> None:
         self.app, self.rates, self.forward = app, rates, forward
         self.turns = Turns(rates.burst)
-        self.large_bodies, self.stuck_s = Places(settings.answer_s), settings.stuck_s
+        self.bodies = HeldBodies(settings.max_body, settings.stuck_s)
         self.large_answers = LargeAnswers(settings.stuck_s)
         self.declared = [declared for router in routers for declared in router.declared]
 
@@ -130,47 +126,15 @@ class Dispatcher:
             async with AsyncExitStack() as exit_stack:
                 if cost is Cost.COUNTED:
                     self.rates.take(scope)
-                if _has_large_body(scope):
-                    await exit_stack.enter_async_context(self.large_bodies.place())
-                    receive = await _read_ahead(receive, self.stuck_s)
-                if cost is Cost.COUNTED:
-                    # A question waits in its session's queue. With a turn, it would delay an owner at the same address.
-                    is_question = where in _OF_SESSION and scope.get("method") == "GET"
-                    if scope.get(BROWSER) is not None and not is_question:
-                        receive = await _read_ahead(receive)  # a slow sender must not hold a turn
-                        await exit_stack.enter_async_context(self.turns.turn(scope))
+                if scope.get("method") == "POST":  # first, because a slow sender must not hold a turn
+                    receive = await exit_stack.enter_async_context(self.bodies.read(receive))
+                # A question waits in its session's queue. With a turn, it would delay an owner at the same address.
+                is_question = where in _OF_SESSION and scope.get("method") == "GET"
+                if cost is Cost.COUNTED and scope.get(BROWSER) is not None and not is_question:
+                    await exit_stack.enter_async_context(self.turns.turn(scope))
                 if self.forward is None or where is Where.SERVER:
                     await self.app(scope, receive, send)
                 else:
                     await self.forward(where, id, scope, receive, send)
         except Refusal as refusal:
             await answer(refusal.status, refusal.error, refusal.retry_s)(scope, receive, send)
-
-
-def _has_large_body(scope: Scope) -> bool:
-    """Whether a request's body is larger than SMALL_BODY, or of unknown size."""
-    if scope.get("method") != "POST":  # no other route reads a body
-        return False
-    headers = Headers(scope=scope)
-    return "transfer-encoding" in headers or int(headers.get("content-length", 0)) > SMALL_BODY
-
-
-async def _read_ahead(receive: Receive, stuck_s: float | None = None) -> Receive:
-    """Read the whole body of a request, and return a `receive` function that delivers the body again.
-
-    Raises Refusal if nothing arrives for `stuck_s` seconds.
-    """
-    messages = deque[Message]()
-    try:
-        while not messages or messages[-1].get("more_body"):
-            async with asyncio.timeout(stuck_s):
-                messages.append(await receive())
-    except TimeoutError:
-        message = f"nothing of it has arrived for {stuck_s:g} s"
-        raise Refusal(408, "body", "", "another attempt", message) from None
-
-    async def again() -> Message:
-        """Return the next buffered message, or wait for a new message when the buffer is empty."""
-        return messages.popleft() if messages else await receive()
-
-    return again

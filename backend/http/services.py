@@ -59,10 +59,12 @@ class State:
         """Return an entry of `answers`, which a worker computes if it is missing. `compute` must refuse unknown names."""
         async with self.session_host.lock_of(f"{kind} {name}"):  # a class asks at the same moment
             if (kind, name) not in self.answers:
-                VISITOR.set(
-                    NOBODY
-                )  # all wait for this answer, so it must not queue behind one visitor's work
-                self.answers[kind, name] = await self.work.call(compute, *arguments)
+                # All wait for this answer, so it must not queue behind one visitor's work.
+                asker = VISITOR.set(NOBODY)
+                try:
+                    self.answers[kind, name] = await self.work.call(compute, *arguments)
+                finally:
+                    VISITOR.reset(asker)
         return self.answers[kind, name]
 
     async def close(self) -> None:

@@ -2,6 +2,7 @@
 
 import asyncio
 import heapq
+from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from itertools import count
@@ -16,7 +17,16 @@ from backend.system import awake
 
 PER_VISITOR, PER_ADDRESS, IN_ALL = 2, 6, 8
 """The most `Places` that one visitor, one address and all visitors hold at a time."""
+MOST_WAITING = 500
+"""The most requests of one visitor that wait for a place. Those whose client has gone count too."""
 RETRY_S = 5
+
+
+def busy_with(what: str) -> Refusal:
+    """Return the refusal of a request that may succeed a little later."""
+    return Refusal(
+        503, "server", None, "another attempt in a few seconds", f"the server is busy with {what}", RETRY_S
+    )
 
 
 class PrioritySemaphore:
@@ -79,12 +89,15 @@ class Places:
     def __init__(self, most_s: float) -> None:
         self.most_s = most_s
         self._all = asyncio.Semaphore(IN_ALL)
+        self._waiting: Counter[Visitor] = Counter()
         self._shares: WeakValueDictionary[Visitor | str, asyncio.Semaphore] = WeakValueDictionary()
 
     @asynccontextmanager
     async def place(self) -> AsyncIterator[None]:
         """Hold a place for the visitor of this request during the `async with` block. Raises Refusal."""
         visitor = VISITOR.get()
+        if self._waiting[visitor] >= MOST_WAITING:
+            raise busy_with("your earlier requests")
         # A visitor's further requests wait at the first semaphore, so they do not lengthen the others' queues.
         semaphores = (
             self._shares.setdefault(visitor, asyncio.Semaphore(PER_VISITOR)),
@@ -92,14 +105,13 @@ class Places:
             self._all,
         )
         async with AsyncExitStack() as held:
+            self._waiting[visitor] += 1
             try:
                 async with awake.timeout(self.most_s):
                     for semaphore in semaphores:
                         await held.enter_async_context(semaphore)
             except TimeoutError:
-                message, allowed = (
-                    "the server is busy with other large requests",
-                    "another attempt in a few seconds",
-                )
-                raise Refusal(503, "server", None, allowed, message, RETRY_S) from None
+                raise busy_with("other large requests") from None
+            finally:
+                self._waiting -= Counter([visitor])
             yield

@@ -94,7 +94,8 @@ async def short_link(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
     """Serve the web UI with the preview tags for this short link. The web UI opens the link itself."""
-    card = server.cards.get(hash) or await _card(server, request, hash)
+    async with server.session_host.lock_of(f"card {hash}"):  # a class opens a link at the same moment
+        card = server.cards.get(hash) or await _card(server, request, hash)
     if card is None:
         return _index(request, server.settings)
     url = request.url.replace(path=server.settings.public_path(request.url.path), query="", fragment="")

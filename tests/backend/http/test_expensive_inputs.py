@@ -163,7 +163,7 @@ def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_vi
             with ThreadPoolExecutor(40) as pool:
                 bodies = [b" " * 4_000_000] * 40
                 answers = pool.map(lambda body: heavy.post("/api/radio", content=body), bodies)
-                assert {answer.status_code for answer in answers} == {422}
+                assert {answer.status_code for answer in answers} - {503} == {422}
             assert _megabytes(pid, "VmHWM") < idle_mb + 100, "many large bodies at once"
 
             # The other visitor is also answered while one visitor sends as many requests as there are workers.
