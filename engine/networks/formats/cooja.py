@@ -21,7 +21,7 @@ _AXES = ("x", "y", "z")
 
 def _read(content: Content) -> NetworkFile:
     """Return the network in a Cooja simulation file: its motes, and the links that its radio medium gives them."""
-    draft, medium, mote_count = Draft(), None, 0
+    draft, medium, mote_count = Draft(knows_unit=True), None, 0
     for tag, element in elements(content, "simconf", "a simulation of Cooja"):
         if tag == "radiomedium":
             medium = element

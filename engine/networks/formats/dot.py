@@ -31,10 +31,10 @@ def _read(content: Content) -> NetworkFile:
         # In a Graphviz label, \N stands for the node's id, which is also the default label.
         label = _LINE_BREAK.sub(" ", attributes.get("label", "\\N")).replace("\\N", node[:200])
         (position, position_keys), lat_lon = position_in(attributes), place_in(attributes)
-        if position_keys == ("pos",):
-            position[1] = 0.0 - position[1]  # in Graphviz y grows upwards
         name = _decoded(label) if "label" in attributes or _ENTITY.search(node) else None
-        draft.node(node, f"{content.name}, line {line}", name, position, lat_lon)
+        draft.node(
+            node, f"{content.name}, line {line}", name, position, lat_lon, is_y_up=position_keys == ("pos",)
+        )
         draft.radio.node(node, attributes, f"{content.name}, line {line}")
         unused.node(attributes, ("label", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
     for line, tail, head, values in graph.edges:

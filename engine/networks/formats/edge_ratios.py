@@ -18,7 +18,9 @@ from engine.networks.weak_links import NEVER
 
 _Ends = tuple[str, str]
 _Quality = tuple[float, float]
-_WITH_DIRECTION = re.compile(r"(.+?)[_ -]?(?:(back|backward|rev|reverse|ba)|forward|fwd|ab)")
+_WITH_DIRECTION = re.compile(
+    r"(.+?)[_ -]?(?:(back|backward|rev|reverse|ba)|forward|fwd|ab)(?:_percent|_pct)?"
+)
 
 
 class _Meaning(NamedTuple):

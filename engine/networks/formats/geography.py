@@ -69,6 +69,11 @@ def places_at(points: Sequence[tuple[float, float]]) -> list[Place] | None:
     return places if len(places) == len(points) else None
 
 
+def repeats(point: tuple[float, float], place: Place) -> bool:
+    """Return whether x and y are the degrees of the place in either order, perhaps rounded to two decimals."""
+    return min(math.dist(point, place), math.dist(point, place[::-1])) < 0.01
+
+
 def origin_of(places: Sequence[Place]) -> GeoOrigin:
     """Return the origin that `flat` uses for these coordinates, or that of `on_globe` if they are too far apart."""
     latitudes = [latitude for latitude, _ in places]

@@ -82,12 +82,13 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     """Add a GEXF node to the draft. `values` are its attributes; Gephi's drawing position takes precedence over them."""
     viz_position = _child(node, "position")
     position, position_keys = position_in(values)
-    if viz_position is not None and (point := point_in(dict(viz_position.attrib))):
-        position, position_keys = [point[0], -point[1]], ()  # in Gephi y grows upwards
+    drawn = point_in(dict(viz_position.attrib)) if viz_position is not None else []
+    if drawn:
+        position, position_keys = drawn[:2], ()
         draft.is_drawing = True
     draft.looks_drawn |= has_styles(values)
     lat_lon = place_in(values)
-    node_id = draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
+    node_id = draft.node(node.get("id"), where, node.get("label"), position, lat_lon, is_y_up=bool(drawn))
     draft.radio.node(node_id, values, where)
     unused.node(values, (*OWN_KEYS, *position_keys), has_place=lat_lon is not None)
 

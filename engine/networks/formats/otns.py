@@ -40,7 +40,7 @@ def _read(content: Content) -> NetworkFile:
         raise ScenarioError(
             f"{content.name}, nodes", nodes, "a list of nodes with `id` and `pos`", "no network in this YAML"
         )
-    draft, unused = Draft(), Unused()
+    draft, unused = Draft(knows_unit=True), Unused()
     network = tree["network"] if isinstance(tree.get("network"), dict) else {}
     default_range = _range(network, f"{content.name}, network")
     ranges: dict[str, float | None] = {}

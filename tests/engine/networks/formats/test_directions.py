@@ -61,6 +61,7 @@ GRAPHS = [
     (nx.Graph, {"ab": {"tq": 0.3}, "bc": {"tq": 0.0}}, {"ab": 0.3, "ba": 0.3}),
     (nx.Graph, {"ab": {"tq": 0.3, "tq_back": 0.0}}, {"ab": 0.3}),
     (nx.Graph, {"ab": {"loss_ab": 0.25, "loss_ba": 0.5}}, {"ab": 0.75, "ba": 0.5}),
+    (nx.Graph, {"ab": {"pdr_percent": 90, "pdr_back_percent": 50}}, {"ab": 0.9, "ba": 0.5}),
 ]
 
 

@@ -272,3 +272,53 @@ def test_a_strict_open_xml_workbook_is_read_like_an_ordinary_one():
             out.writestr(name, xml.replace(b"<workbook ", b'<workbook conformance="strict" '))
     assert b"purl.oclc.org/ooxml/spreadsheetml/main" in strict.getvalue()
     assert open_file(strict.getvalue(), "links.xlsx").network.topology.links == (("a", "b"), ("b", "3"))
+
+
+def two_nodes(node, first, second):
+    return "".join(node.format(k, *point) for k, point in enumerate((first, second), 1))
+
+
+GML_NODE = "node [ id {} graphics [ x {} y {} ] ] "
+YED_NODE = '<node id="{}"><data key="g"><Geometry x="{}" y="{}" width="0" height="0"/></data></node>'
+GEXF_NODE = '<node id="{}"><position x="{}" y="{}"/></node>'
+XML_EDGE = '<edge source="1" target="2"/>'
+
+
+@pytest.mark.parametrize(
+    ("start", "node", "end"),
+    [
+        ("graph [ ", GML_NODE, "edge [ source 1 target 2 ] ]"),
+        ("<graphml><graph>", YED_NODE, f"{XML_EDGE}</graph></graphml>"),
+        ("<gexf><graph>", GEXF_NODE, f"{XML_EDGE}</graph></gexf>"),
+        ("*Vertices 2\n", '{} "n" {} {}\n', "*Edges\n1 2\n"),
+        ("graph { ", "{} [x={}, y={}]; ", "1 -- 2 }"),
+        ("graph { ", '{} [pos="{},{}"]; ', "1 -- 2 }"),
+        ("graph { ", "{0} [x={2}, y={1}, lat={2}01, lon={1}01]; ", "1 -- 2 }"),
+    ],
+)
+def test_degrees_in_a_drawing_stay_in_their_hemisphere(start, node, end):
+    topology = open_file(
+        (start + two_nodes(node, (8.54, 47.37), (8.54, 47.39)) + end).encode()
+    ).network.topology
+    assert (topology.origin.latitude, topology.origin.longitude) == pytest.approx((47.38, 8.54), abs=1e-3)
+    assert topology.nodes[0].y - topology.nodes[1].y == pytest.approx(2.22, abs=0.01)
+
+
+def test_a_drawing_that_repeats_the_degrees_of_distant_nodes_is_projected():
+    nodes = two_nodes('{0} [pos="{1},{2}", lon={1}, lat={2}]; ', (8.5, 47.5), (13.5, 52.5))
+    topology = open_file(f"graph {{ {nodes} 1 -- 2 }}".encode()).network.topology
+    assert (topology.origin.latitude, topology.origin.longitude, topology.unit) == (50, 11, "km")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "<simconf><radiomedium>UDGM</radiomedium>"
+        + two_nodes("<mote><id>{}</id><x>{}</x><y>{}</y></mote>", (30, 30), (30.25, 30))
+        + "</simconf>",
+        "nodes:\n" + two_nodes("- {{id: {}, pos: [{}, {}, 0]}}\n", (300, 300), (302.5, 300)),
+    ],
+)
+def test_the_close_nodes_of_a_simulator_stay_in_metres(text):
+    topology = open_file(text.encode()).network.topology
+    assert ([(node.x, node.y) for node in topology.nodes], topology.origin) == ([(30, 30), (30.25, 30)], None)
