@@ -62,15 +62,13 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
 
     Raises: ScenarioError for a workbook that is damaged, empty or too big inside.
     """
-    from engine.networks.formats.workbook_cells import TooManyCells, Workbook  # openpyxl is slow to import
+    from engine.networks.formats.workbook_cells import Workbook  # openpyxl is slow to import
 
     try:
         # openpyxl warns about what it would lose if it saved the workbook.
         with warnings.catch_warnings(action="ignore", category=UserWarning):
             book = Workbook(unpacked(data, name, max_size), name)
             sheets = _texts(book, name, max_size)
-    except TooManyCells:
-        raise _too_big(name, max_size) from None
     except (ScenarioError, MemoryError):
         raise
     except Exception as error:  # whatever zipfile, zlib, the XML parser or openpyxl raises
@@ -99,17 +97,17 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
     for sheet in (sheet for sheet in book.sheets if sheet.is_visible):
         out = io.StringIO()
         writer = csv.writer(out, delimiter="\t", lineterminator="\n")
-        sheet_cells = book.cells(sheet, max_size - size)
+        sheet_cells = book.cells(sheet)
         last_row = max(sheet_cells.rows, default=0)
         size += last_row - len(sheet_cells.rows)  # an empty row counts as one character
+        _check_size(size, name, max_size)  # a tiny file can name a huge row number
         rows: list[Sequence[str]] = [()] * last_row
         for row_number, row in _rows(sheet_cells):
             cells = []
             for value in row:
                 text = "" if value is None else str(value)
                 size += len(text) + 1
-                if size > max_size:
-                    raise _too_big(name, max_size)
+                _check_size(size, name, max_size)
                 cells.append(" ".join(text.split()))
             if any(cells):
                 rows[row_number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
@@ -124,9 +122,10 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
     return texts
 
 
-def _too_big(name: str, max_size: int) -> ScenarioError:
-    allowed = f"at most {max_size:,} characters in all sheets"
-    return ScenarioError(name, f"more than {max_size:,} characters", allowed, "too big")
+def _check_size(size: int, name: str, max_size: int) -> None:
+    if size > max_size:
+        allowed = f"at most {max_size:,} characters in all sheets"
+        raise ScenarioError(name, f"more than {max_size:,} characters", allowed, "too big")
 
 
 def _title(sheet: Sheet) -> str:
@@ -136,7 +135,7 @@ def _title(sheet: Sheet) -> str:
 def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
     """Yield the number and the values of each row. A merged cell repeats in each of its rows that has other content."""
     merged: dict[int, tuple[int, object]] = {}  # by column: the last row and the value
-    for number, values in cells.rows.items():
+    for number, values in sorted(cells.rows.items()):
         row = [values.get(column) for column in range(max(values) + 1)]
         # Drop the merged ranges that ended above this row, and copy the values of the others into it.
         if merged and any(value is not None for value in row):

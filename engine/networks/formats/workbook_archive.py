@@ -21,7 +21,7 @@ _UNREAD_PARTS = ("docProps/", "xl/chartsheets/")
 _UNREAD_ELEMENTS = re.compile(
     rb"<((?:\w++:)?(?:fonts|fills|borders|dxfs|cellStyleXfs|cellStyles|colors|tableStyles|definedNames|bookViews|calcPr"
     rb"|sheetPr|sheetViews|sheetFormatPr|cols|autoFilter|conditionalFormatting|dataValidations|hyperlinks|pageSetup"
-    rb"|headerFooter|extLst))\b[^<>]*+(?:(?<=/)>|.*?(?:</\1>|\Z))",
+    rb"|pageMargins|printOptions|headerFooter|alignment|extLst))\b[^<>]*+(?:(?<=/)>|.*?(?:</\1>|\Z))",
     re.DOTALL,
 )
 _STRICT = re.compile(rb"http://purl\.oclc\.org/ooxml/(spreadsheetml|officeDocument)/")

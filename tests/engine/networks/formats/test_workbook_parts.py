@@ -75,12 +75,21 @@ def test_every_type_of_cell_keeps_its_value(epoch, iso):
         ('t="str"><f>A1</f><v>text</v>', ["text"]),
         ('t="str"><f>A1</f><v></v></c><c><v>1</v>', ["1"]),
         ('t="str"><f>A1</f>', ["=formula without a stored value"]),
+        ('s="99"><v>0.5</v>', ["0.5"]),
         ("><f>1+1</f><v>2</v></c><c><v>3E2</v>", ["2", "300.0"]),
     ],
 )
 def test_inline_strings_and_the_results_of_formulas_are_read_beyond_the_declared_size(cell, row):
     data = changed(workbook([["a"]]), "</sheetData>", CELL.format(cell))
     assert rows_in(data) == [["a"], row]
+
+
+def test_rows_and_cells_keep_their_places_in_whatever_order_the_file_lists_them():
+    rows = (
+        '<row r="3"><c r="B3"><v>4</v></c><c r="A3"><v>3</v></c></row><row r="2"><c r="A2"><v>2</v></c></row>'
+    )
+    data = changed(workbook([["a"]]), "</sheetData>", f"{rows}</sheetData>")
+    assert rows_in(data) == [["a"], ["2"], ["3", "4"]]
 
 
 def test_shared_strings_are_read_with_any_xml_namespace_prefix():
@@ -100,10 +109,12 @@ def test_shared_strings_are_read_with_any_xml_namespace_prefix():
             '</sheetData><autoFilter ref="A1:B2"><filterColumn colId="0"><customFilters>'
             '<customFilter operator="notEqual" val=" "/></customFilters></filterColumn></autoFilter>',
         ),
+        ("<pageMargins ", '<pageMargins gutter="0" '),
+        ("</cellXfs>", '<xf><alignment vertical="middle"/></xf></cellXfs>'),
         (MAIN, "http://purl.oclc.org/ooxml/spreadsheetml/main"),
         ("schemas.openxmlformats.org/officeDocument/2006/", "purl.oclc.org/ooxml/officeDocument/"),
     ],
-    ids=["fill", "font", "view", "filter", "strict cells", "strict relations"],
+    ids=["fill", "font", "view", "filter", "margins", "alignment", "strict cells", "strict relations"],
 )
 def test_unusual_styles_and_filters_and_strict_open_xml_do_not_hide_the_cells(old, new):
     assert rows_in(changed(PLAIN, old, new)) == [ENDS, ["a", "b"]]
