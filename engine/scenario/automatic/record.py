@@ -17,7 +17,7 @@ from engine.scenario.automatic_radio import device_settings, kind_settings
 from engine.scenario.scenario import Scenario, Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
-"""Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
+"""JSON values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
 _OWN_FIELDS = (
     "topology.side_m",
     "topology.link_m",
@@ -58,7 +58,8 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
         radios = (radio, *(variant.radio or radio for variant in scenario.compare))
         if not all(x.needs_metres for x in radios):  # such a radio makes its own links
             found["topology.range_m"] = range_m
-    found |= {f"protocol.params.{name}": x for name, x in params.items()}
+    for name, x in params.items():
+        found[f"protocol.params.{name}"] = list(x) if isinstance(x, tuple) else x
     for name in ("rate_per_s", "start_s"):
         if workload is not None and written(workload, name) is None:
             found[f"workload.{name}"] = getattr(workload, name)

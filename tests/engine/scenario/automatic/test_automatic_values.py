@@ -3,8 +3,11 @@
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.registry import BUILT_IN
+from engine.run import sharing
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.scenario import share_link
 from engine.scenario.scenario import Variant, as_document, load_scenario
 
 PAIR = {"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]]}
@@ -165,6 +168,19 @@ def test_a_run_that_ends_before_the_automatic_start_is_refused_with_both_remedie
     assert "leave it out" in refusal.value.allowed
     assert "workload.start_s" in refusal.value.allowed
     assert started(document(workload=TRAFFIC | {"start_s": 5}, duration_s=20)).scenario.warmup_s == 0
+
+
+@pytest.mark.parametrize("protocol", [name for name, x in BUILT_IN.items() if "publish" in x.services])
+def test_a_link_holds_the_automatic_values_of_every_protocol(protocol):
+    roles = {"a": "ROUTER", "b": "CLIENT_MUTE", "c": "CLIENT"}
+    mesh = {"kind": "explicit", "nodes": [{"id": v, "role": role} for v, role in roles.items()]}
+    mesh |= {"links": [["a", "b"], ["a", "c"]], "quality": [[0.9, 0.8]] * 2}
+    for topology in (mesh, RANDOM):
+        run = started(
+            document(topology, protocol, workload={}, compare=[{"protocol": {"name": "managed-flooding"}}])
+        )
+        shared = sharing.shared(run.scenario, run.automatic)
+        assert share_link.decode(share_link.encode(shared)).automatic == shared.automatic
 
 
 def test_the_automatic_duration_includes_a_late_command():
