@@ -2,6 +2,8 @@
 
 from itertools import chain
 
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import number_in
 from engine.networks.formats.draft import Draft
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.ratio_notes import corner_of
@@ -18,7 +20,12 @@ def add_ratios(
 ) -> None:
     """Link the `pairs` of indices. An entry among the `gaps` is a dead direction. Raises ScenarioError."""
     cells = set(chain.from_iterable(row.cells[1:] for row in table.rows))
-    says_percent = is_percent(corner_of(table, len(nodes))) or any("%" in cell for cell in cells)
+    says_percent, has_signs = is_percent(corner_of(table, len(nodes))), any("%" in cell for cell in cells)
+    fractions = (cell for cell in cells if "%" not in cell and 0 < (number_in(cell) or 0) < 1)
+    if has_signs and not says_percent and (fraction := min(fractions, default="")):
+        allowed = "shares from 0 to 1 in all cells, or percentages in all cells"
+        raise ScenarioError(table.name, fraction[:60], allowed, "ambiguous: a share among percentages")
+    says_percent |= has_signs
     is_in_percent = says_percent or any(max(entries[i][j], entries[j][i]) >= 2 for i, j in pairs)
     # People fill in only one half of a symmetric matrix.
     is_half = "" in cells and (all(i >= j for i, j in pairs) or all(i <= j for i, j in pairs))

@@ -8,6 +8,7 @@ import pandas as pd
 import pytest
 
 import ringcast
+from engine.core.errors import ScenarioError
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
 from engine.radios.measured import Measured
@@ -192,6 +193,11 @@ def test_olsr_qualities_give_both_directions(keys):
 )
 def test_a_matrix_of_delivery_ratios_keeps_them(text, expected):
     assert arriving(read(text).topology) == expected
+
+
+def test_a_matrix_that_mixes_shares_and_percentages_is_refused():
+    with pytest.raises(ScenarioError, match="a share among percentages"):
+        read("pdr,a,b,c\na,0,0.9,0\nb,50%,0,80%\nc,0,70%,0\n")
 
 
 def test_a_data_frame_whose_axis_is_named_pdr_keeps_its_ratios():
