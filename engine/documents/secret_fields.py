@@ -7,6 +7,7 @@ the same in Python and in JavaScript. They ignore case.
 FIELDS = (
     *("private_?key", "admin_?key", "session_?passkey", "psk", "secret", "channel_?url"),
     *("password", "wifi_?password", "mqtt_?password", "wifi_?psk", "wifi_?ssid", "fixed_?pin", "ble_?pin"),
+    *("username", "mqtt_?username"),
 )
 """The names of fields whose values are secret, in JSON or in the YAML of `meshtastic --export-config`."""
 CHANNELS = (r'"channels"\s*:(?=\s*\[\s*\{)', r'ARY psk=\w+(?=\s*\{\s*"psk")')

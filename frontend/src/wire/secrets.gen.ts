@@ -15,7 +15,9 @@ export const SECRETS = {
     "wifi_?psk",
     "wifi_?ssid",
     "fixed_?pin",
-    "ble_?pin"
+    "ble_?pin",
+    "username",
+    "mqtt_?username"
   ],
   "channels": [
     "\"channels\"\\s*:(?=\\s*\\[\\s*\\{)",
