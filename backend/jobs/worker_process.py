@@ -232,6 +232,7 @@ class WorkerProcess:
     def ask_to_stop(self) -> None:
         """Ask the process to stop."""
         self.stopping, self.ready = True, False
+        self.message_at = time.monotonic()  # its silence counts from now, and not from its last sweep
         self.send(do="stop")
         if self._process is not None and self._process.stdin is not None:
             self._process.stdin.close()

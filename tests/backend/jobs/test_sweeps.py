@@ -129,7 +129,7 @@ def test_submitting_the_same_document_again_returns_the_existing_sweep(
 
 @pytest.mark.slow
 def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_idle(
-    own_server: Callable[..., Serving],
+    own_server: Callable[..., Serving], caplog: pytest.LogCaptureFixture
 ) -> None:
     server = own_server(sweeps_idle_s=2.0)
     response = server.http.post("/api/sweeps/estimate", json=sweep("looked at") | {"method": "compiled"})
@@ -145,7 +145,9 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     warmed = server.settings.data / "sweeps" / "warmed"
     wait_for(lambda: warmed.exists() and warmed.read_text() == "looked at\n", "the order to load the code")
     server.http.post("/api/sweeps/estimate", json=sweep("looked at again") | {"method": "compiled"})
+    batch.started_at = batch.message_at = batch.message_at - 600  # as with the default time without a sweep
     wait_for(lambda: not batch.exists, "the idle process to end", SLOWLY_S)
+    assert "killed" not in caplog.text
     assert warmed.read_text() == "looked at\n", "once is enough"
     assert not alive(started)
 
