@@ -3,8 +3,10 @@
 import json
 import os
 import shutil
+import signal
 import subprocess
 import sys
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
@@ -16,7 +18,7 @@ import pytest
 from websockets.exceptions import ConnectionClosedError
 from websockets.sync.client import connect
 
-from backend.jobs import scheduler, worker_process
+from backend.jobs import jobs, scheduler, worker_process
 from backend.jobs.table import TABLE, Entry, Table
 from backend.live.wire.connection import Close
 from backend.storage.store import Store
@@ -145,7 +147,11 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     warmed = server.settings.data / "sweeps" / "warmed"
     wait_for(lambda: warmed.exists() and warmed.read_text() == "looked at\n", "the order to load the code")
     server.http.post("/api/sweeps/estimate", json=sweep("looked at again") | {"method": "compiled"})
+    os.kill(started, signal.SIGSTOP)  # Spark takes several turns of the scheduler to stop
     batch.started_at = batch.message_at = batch.message_at - 600  # as with the default time without a sweep
+    wait_for(lambda: batch.stopping, "the order to stop", SLOWLY_S)
+    time.sleep(2 * jobs.TURN_S)
+    os.kill(started, signal.SIGCONT)
     wait_for(lambda: not batch.exists, "the idle process to end", SLOWLY_S)
     assert "killed" not in caplog.text
     assert warmed.read_text() == "looked at\n", "once is enough"
