@@ -12,12 +12,13 @@ if not sys.flags.safe_path:  # the working folder is first, and may have an `eng
     sys.path.append(sys.path.pop(0))
 # Spark puts a zip of pyspark first, which every process would compile again. The installed package is the same.
 # Before each task, it also makes Python read the directory of every known archive again, including that of a large jar.
-_SPARK_HOME = Path(os.environ["SPARK_HOME"]).resolve()  # Spark's launcher sets it
-sys.path[:] = [
-    path
-    for path in sys.path
-    if not (path.endswith((".zip", ".jar")) and Path(path).parent.resolve().is_relative_to(_SPARK_HOME))
-]
+if _home := os.environ.get("SPARK_HOME"):  # Spark's launcher sets it, but a cluster manager need not
+    _SPARK_HOME = Path(_home).resolve()
+    sys.path[:] = [
+        path
+        for path in sys.path
+        if not (path.endswith((".zip", ".jar")) and Path(path).parent.resolve().is_relative_to(_SPARK_HOME))
+    ]
 sys.path_importer_cache.clear()
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # nothing here multiplies matrices
 gc.set_threshold(100_000, 20, 20)  # as in `spark_batch.__main__`
