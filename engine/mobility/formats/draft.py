@@ -18,7 +18,7 @@ from engine.mobility.trace import Trace
 from engine.networks.formats import draft as network_draft
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.geography import around, flat, origin_of
+from engine.networks.formats.geography import around, check_not_degrees, flat, origin_of
 from engine.networks.geo_origin import GeoOrigin, Place
 
 
@@ -132,8 +132,19 @@ class Draft:
             raise ScenarioError(where, f"{stop.x:g} {stop.y:g}", allowed, "not a position")
         stops.append(stop)
 
+    def _check_metres(self, name: str) -> None:
+        """Refuse paths that look like degrees. Only their ends count, so that all nodes have the same weight."""
+        points = [(stop.x, stop.y) for path in self.stops.values() for stop in (path[0], path[-1])]
+        if self.origin is not None:  # it reveals the degrees of a single node at rest
+            points.append((self.origin.longitude, self.origin.latitude))
+        allowed = "a table of time, id, latitude and longitude; or metres with at most two decimals"
+        check_not_degrees(points, name, allowed)
+
     def finish(self, kind: str, name: str) -> MovementFile:
         """Return the movements and their network. `kind` is the format, and `name` is the file's name for errors."""
+        # A table's reader has checked the unit, but without the network's origin.
+        if not self.in_degrees and (self.origin is not None or not self.read_as):
+            self._check_metres(name)
         # Map the number of each node that has waypoints to its id: from the given network, or else from the file.
         ids = {
             index: self.names.get(index, str(index)) if self.nodes is None else self.nodes[index]

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
-from engine.networks.formats.geography import is_site
+from engine.networks.formats.geography import check_not_degrees, is_site
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
@@ -86,7 +86,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
 
     `is_titled` says that the table has a header. An explanation for the user is appended to `notes`.
 
-    Raises ScenarioError if a table without a header has degrees in an unknown order.
+    Raises ScenarioError if a table without a header has degrees in an unknown order, or if the unit is unclear.
 
     >>> sites = table("x,y", "11.502,48.101", "11.504,48.103")
     >>> with_degrees(sites, sites.columns, True, [])
@@ -99,6 +99,8 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
         return known
     # The values are within the range of degrees, but without further evidence they are taken as metres.
     if not (unit or area.has_degree_sign or is_site(area.extent, area.distance)):
+        allowed = "columns called longitude and latitude for degrees, or x_m and y_m for metres"
+        check_not_degrees(area.points, table.name, allowed)
         if is_titled and area.resembles_degrees:
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
         return known
@@ -112,6 +114,7 @@ class _Area(NamedTuple):
     far_y: float
     extent: float
     cells: list[str]
+    points: list[tuple[float, float]]
 
     @property
     def distance(self) -> float:
@@ -137,14 +140,17 @@ class _Area(NamedTuple):
 def _area_in_degrees(table: Table, x: int, y: int) -> _Area | None:
     """Return the area of the two columns, or None if their values cannot be a longitude and a latitude."""
     rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
-    xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
-    if not xs or not ys:
+    pairs = ((degrees_in(row[x]), degrees_in(row[y])) for row in rows)
+    points = [(east, north) for east, north in pairs if east is not None and north is not None]
+    if not points:
         return None
+    xs, ys = zip(*points, strict=True)
     far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
     # Either column may be the longitude, which reaches 180; the other is then the latitude, which reaches 90.
     if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
         return None
-    return _Area(far_x, far_y, max(max(xs) - min(xs), max(ys) - min(ys)), list(map(itemgetter(x), rows)))
+    extent = max(max(xs) - min(xs), max(ys) - min(ys))
+    return _Area(far_x, far_y, extent, list(map(itemgetter(x), rows)), points)
 
 
 def _as_degrees(

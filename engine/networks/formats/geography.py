@@ -4,8 +4,10 @@ import math
 import re
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
+from statistics import median_low
 from typing import Any
 
+from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE
 from engine.networks.formats.distortion import true_latitude
 from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin, Place
@@ -67,6 +69,26 @@ def places_at(points: Sequence[tuple[float, float]]) -> list[Place] | None:
     pairs = zip(xs, ys, strict=True) if max(map(abs, ys)) > 90 else zip(ys, xs, strict=True)
     places = [(north, east) for north, east in pairs if abs(north) <= 90 and abs(east) <= 180]
     return places if len(places) == len(points) else None
+
+
+def check_not_degrees(points: Sequence[tuple[float, float]], where: str, allowed: str) -> None:
+    """Raise ScenarioError if most x and y that would be read as metres look like the degrees of one site.
+
+    A share link would carry such degrees. Taking them as degrees would misread sensors that lie close together.
+    """
+    # 0, 0 is a position without a fix. Without signs, a site across the date line is small too.
+    known = [(abs(x), abs(y)) for x, y in points if x or y]
+    if not known:
+        return
+    middle_x, middle_y = map(median_low, zip(*known, strict=True))
+    near = [(x, y) for x, y in known if abs(x - middle_x) < 0.5 and abs(y - middle_y) < 0.5]
+    precise = sum(round(x, 2) != x and round(y, 2) != y for x, y in near)
+    if 4 * len(near) < 3 * len(known) or 2 * precise <= len(near):
+        return
+    extent = max(max(values) - min(values) for values in zip(*near, strict=True))
+    lesser, greater = sorted((middle_x, middle_y))
+    if lesser <= 90 and greater <= 180 and is_site(extent, greater):
+        raise ScenarioError(where, "x and y", allowed, "ambiguous: most positions look like degrees")
 
 
 def repeats(point: tuple[float, float], place: Place) -> bool:
