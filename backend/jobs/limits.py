@@ -17,9 +17,8 @@ def load_within_limits(document: Mapping[str, Any], settings: Settings) -> Sweep
     """Load a client's sweep document. Raises ScenarioError if it is wrong or too big for this server."""
     sweep = load_sweep(document)
     if sweep.runs > settings.max_sweep_runs:
-        value = f"{sweep.points:,} points with {sweep.repetitions:,} repetitions, {sweep.runs:,} runs"
         allowed = f"at most {settings.max_sweep_runs:,} runs on this server: fewer values or repetitions"
-        raise ScenarioError("axes", value, allowed, "too many runs")
+        raise ScenarioError("axes", sweep.runs, allowed, "too many runs")
     check_pairs(sweep)
     # The network size may vary between runs. Only the first and the last run are checked, as a sample.
     for run in (0, sweep.runs - 1):
