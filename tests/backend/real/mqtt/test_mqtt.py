@@ -9,6 +9,14 @@ from tests.backend.real.mqtt.brokers import Lab, Link, Proxy, mosquitto, propert
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not mosquitto(), reason="Mosquitto is not installed")]
 
 
+@pytest.fixture(scope="module", autouse=True)
+def own_data_home(tmp_path_factory):
+    """One data folder for all tests, because a node of `net` that restarts must find the same key."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("share")))
+        yield
+
+
 @pytest.fixture(scope="module")
 def net(tmp_path_factory):
     """The brokers `a` and `b` with the nodes `near` and `far`. The node `far` reaches its broker through `proxy`."""
