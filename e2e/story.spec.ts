@@ -118,6 +118,7 @@ const LOSSY = {
   version: 1,
   topology: { kind: 'ring', n: 4 },
   protocol: { name: 'flooding' },
+  protocol_defaults: 'declared', // the automatic timeout is too long for a relapse
   radio: { kind: 'ideal', loss: 0.3 },
   events: [{ t: 21, do: 'fail-node', node: '2' }],
   duration_s: 100,
