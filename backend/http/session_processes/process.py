@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import multiprocessing
+import signal
 import socket
 import sys
 import time
@@ -113,7 +114,9 @@ class PlayerProcess:
             self.fault = self._too_large
         elif self._process.exitcode and not (self._stopping or self.fault):
             self.fault = f"the process of {self.subject} has died ({self._process.exitcode})"
-            log.error("session process %s has died: exit code %s", self.pid, self._process.exitcode)
+            # At shutdown, SIGTERM may reach a spare process before it has installed its handler. It had no session.
+            if self._started or self._process.exitcode != -signal.SIGTERM:
+                log.error("session process %s has died: exit code %s", self.pid, self._process.exitcode)
         await self._pipe.close()
         self._process.close()
         self._lifeline.close()
