@@ -15,7 +15,7 @@ import pytest
 from packaging.requirements import Requirement
 
 from engine.sweeps import Folder
-from spark_batch.commands.cluster import HOST, WORKER, Cluster
+from spark_batch.commands.cluster import HOST, SECRET_FILE, WORKER, Cluster
 from spark_batch.spark.java import java_home, java_options, spark_home
 from spark_batch.spark.worker_check import PACKAGES
 from tests.backend.support import wait_for
@@ -36,8 +36,10 @@ class Site(Cluster):
     def add_worker(self):
         if "worker" not in self.processes():
             options = ("--host", HOST, "--cores", "3", "--memory", "1g", "--webui-port", "0")
+            settings = dict(line.split() for line in (self.folder / SECRET_FILE).read_text().splitlines())
+            secret = settings["spark.authenticate.secret"]
             pid = self._launch(
-                "worker", WORKER, *options, "--work-dir", str(self.folder / "work"), self.master
+                "worker", secret, WORKER, *options, "--work-dir", str(self.folder / "work"), self.master
             )
             self._write_state(self.master, self.processes() | {"worker": pid})
 
