@@ -34,7 +34,7 @@ BUSY_S, IDLE_S = 0.01, 0.2
 ON_THE_WAY = 128_000
 """The bytes of one WebSocket that the server may have yet to forward. Then the sender waits, as on a network.
 
-A busy session reads the acknowledgements only between two slices, so a limit on messages would let few short ones pass.
+A busy session reads the acknowledgements only between two slices, so a limit on messages would hold back short messages.
 """
 
 

@@ -54,9 +54,7 @@ class PlayerProcess:
         self.settings, self.clock = settings, clock
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
         self.subject = "this run"  # what the messages about its limits call its work
-        self.is_busy = (
-            False  # with a request that has not been answered, even if nobody waits for it any more
-        )
+        self.is_busy = False  # a request is unanswered, even if nobody waits for it any more
         self._close_code = Close.GOING_AWAY
         self._viewers = 0  # as it has reported
         self.sockets: dict[int, Messages] = {}

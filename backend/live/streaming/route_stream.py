@@ -44,7 +44,7 @@ class RouteStream:
         self._sent = dict.fromkeys(self._sent, _NOTHING)
 
     def emit(self, now: float | None, *, is_hidden: bool, only: Viewer | None = None) -> None:
-        """Send each viewer, or `only` one, its message if that has changed.
+        """Send each viewer its message if that has changed. With `only`, consider just that viewer.
 
         `now` is the wall time, by which messages are throttled; None sends at once. Entries would give a fault away that
         `is_hidden`.

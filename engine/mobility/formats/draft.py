@@ -135,7 +135,7 @@ class Draft:
     def _check_metres(self, name: str) -> None:
         """Refuse paths that look like degrees. Only their ends count, so that all nodes have the same weight."""
         points = [(stop.x, stop.y) for path in self.stops.values() for stop in (path[0], path[-1])]
-        if self.origin is not None:  # it reveals the degrees of a single node at rest
+        if self.origin is not None:  # a node at rest shows degrees only by lying near the origin
             points.append((self.origin.longitude, self.origin.latitude))
         allowed = "a table of time, id, latitude and longitude; or metres with at most two decimals"
         check_not_degrees(points, name, allowed)

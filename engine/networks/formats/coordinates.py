@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
-from engine.networks.formats.geography import check_not_degrees, is_site
+from engine.networks.formats.geography import check_not_degrees, extent_of, is_site
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
@@ -108,7 +108,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
 
 
 class _Area(NamedTuple):
-    """The area that two columns cover: their largest absolute values, the longer side, and the cells of x."""
+    """The area that two columns cover: their largest absolute values, the longer side, the cells of x, and the points."""
 
     far_x: float
     far_y: float
@@ -149,8 +149,7 @@ def _area_in_degrees(table: Table, x: int, y: int) -> _Area | None:
     # Either column may be the longitude, which reaches 180; the other is then the latitude, which reaches 90.
     if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
         return None
-    extent = max(max(xs) - min(xs), max(ys) - min(ys))
-    return _Area(far_x, far_y, extent, list(map(itemgetter(x), rows)), points)
+    return _Area(far_x, far_y, extent_of(points), list(map(itemgetter(x), rows)), points)
 
 
 def _as_degrees(

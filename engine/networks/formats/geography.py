@@ -56,6 +56,12 @@ def _degrees(value: object, sides: str) -> float | None:
     return float(value)
 
 
+def extent_of(points: Sequence[tuple[float, float]]) -> float:
+    """Return the longer side of the points' bounding box."""
+    xs, ys = [x for x, _ in points], [y for _, y in points]
+    return max(max(xs) - min(xs), max(ys) - min(ys))
+
+
 def is_site(extent: float, distance: float) -> bool:
     """Return whether an area is in degrees, because in metres it would span under half a metre, far from (0, 0)."""
     return 0 < extent < 0.5 and distance > max(1.0, 20 * extent)
@@ -64,7 +70,7 @@ def is_site(extent: float, distance: float) -> bool:
 def places_at(points: Sequence[tuple[float, float]]) -> list[Place] | None:
     """Return the places if all x and y are the degrees of one site. x is the longitude, unless y cannot be a latitude."""
     xs, ys = zip(*points, strict=True)
-    if not is_site(max(max(xs) - min(xs), max(ys) - min(ys)), max(map(abs, xs + ys))):
+    if not is_site(extent_of(points), max(map(abs, xs + ys))):
         return None
     pairs = zip(xs, ys, strict=True) if max(map(abs, ys)) > 90 else zip(ys, xs, strict=True)
     places = [(north, east) for north, east in pairs if abs(north) <= 90 and abs(east) <= 180]
@@ -76,7 +82,7 @@ def check_not_degrees(points: Sequence[tuple[float, float]], where: str, allowed
 
     A share link would carry such degrees. Taking them as degrees would misread sensors that lie close together.
     """
-    # 0, 0 is a position without a fix. Without signs, a site across the date line is small too.
+    # 0, 0 is a position without a fix. Absolute values keep a site across the date line together.
     known = [(abs(x), abs(y)) for x, y in points if x or y]
     if not known:
         return
@@ -85,9 +91,8 @@ def check_not_degrees(points: Sequence[tuple[float, float]], where: str, allowed
     precise = sum(round(x, 2) != x and round(y, 2) != y for x, y in near)
     if 4 * len(near) < 3 * len(known) or 2 * precise <= len(near):
         return
-    extent = max(max(values) - min(values) for values in zip(*near, strict=True))
     lesser, greater = sorted((middle_x, middle_y))
-    if lesser <= 90 and greater <= 180 and is_site(extent, greater):
+    if lesser <= 90 and greater <= 180 and is_site(extent_of(near), greater):
         raise ScenarioError(where, "x and y", allowed, "ambiguous: most positions look like degrees")
 
 
