@@ -7,8 +7,8 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Mapping, Sequence
-from contextlib import nullcontext, suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -72,7 +72,7 @@ def run_logged(
     """
     if log:
         log.parent.mkdir(parents=True, exist_ok=True)
-    with log.open("wb") if log else nullcontext() as out:
+    with log.open("wb") if log else nullcontext() as out, _guard() as register:
         child = subprocess.Popen(
             [str(part) for part in command],
             cwd=ROOT,
@@ -81,8 +81,8 @@ def run_logged(
             stdout=out,
             stderr=subprocess.STDOUT if out else None,
             start_new_session=True,
+            preexec_fn=register,  # noqa: PLW1509 (it takes no lock that another thread could hold)
         )
-        guard = _guard(child.pid)
         if background:
             _lower_priority(child.pid)
         started = time.monotonic()
@@ -102,19 +102,25 @@ def run_logged(
             return 130
         finally:
             del _running[name]
-            with guard:  # this closes its pipe, so it kills what has ignored SIGTERM
-                end_group(child)
+            end_group(child)  # the guard then kills what has ignored SIGTERM
 
 
-def _guard(leader: int) -> subprocess.Popen[bytes]:
-    """Start a shell that kills a process group when a pipe from this process closes, as it does even after SIGKILL."""
-    return subprocess.Popen(
-        ["/bin/sh", "-c", f"read _; kill -s KILL -- -{leader}"],
+@contextmanager
+def _guard() -> Iterator[Callable[[], object]]:
+    """Start a shell that kills a process group when a pipe from this process closes, as it does even after SIGKILL.
+
+    The group's leader calls the yielded function before it executes its command, so the command never runs unguarded.
+    """
+    with subprocess.Popen(
+        ["/bin/sh", "-c", 'read leader || exit; read _; kill -s KILL -- "-$leader"'],
         stdin=subprocess.PIPE,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
         start_new_session=True,
-    )
+    ) as guard:
+        assert guard.stdin
+        pipe = guard.stdin.fileno()
+        yield lambda: os.write(pipe, b"%d\n" % os.getpid())
 
 
 def _lower_priority(leader: int) -> None:

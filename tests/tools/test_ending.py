@@ -61,6 +61,19 @@ from backend.cli import compile, main
 compile.protocols = lambda: (pathlib.Path("compiling").touch(), time.sleep(9999))
 main(["compile"])
 """
+KILLED_AT_THE_START = """
+import os, signal, subprocess
+from tools import console
+
+def start_and_die(command, start=subprocess.Popen, **options):
+    child = start(command, **options)
+    if command[0] == "sleep":
+        os.kill(os.getpid(), signal.SIGKILL)
+    return child
+
+subprocess.Popen = start_and_die
+console.run_logged("build", ["sleep", "9999"], None, os.environ)
+"""
 
 Start = Callable[..., subprocess.Popen[bytes]]
 
@@ -125,6 +138,14 @@ def test_a_signal_to_run_ends_its_build(
 ) -> None:
     run = start(build)
     expect_end(tmp_path, lambda: send(run.pid, getattr(signal, name)))
+
+
+@pytest.mark.usefixtures("start")  # it ends what is left
+def test_a_command_ends_if_its_parent_is_killed_while_starting_it(tmp_path):
+    env = os.environ | {"TEST_FOLDER": str(tmp_path)}
+    parent = subprocess.run([sys.executable, "-c", KILLED_AT_THE_START], cwd=ROOT, env=env, check=False)
+    assert parent.returncode == -signal.SIGKILL
+    wait_for(lambda: not processes(tmp_path), "the command to end")
 
 
 def test_killing_the_real_server_ends_the_build_and_the_compiler(tmp_path: Path, start: Start) -> None:
