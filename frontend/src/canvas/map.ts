@@ -74,7 +74,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.painter.setTint(tint)
   }
 
-  /** Hides trails, deliveries and wrong nodes, so that routes drawn above the map stand out. */
+  /** Hides trails and deliveries, so that a fault and the wrong nodes stand out. */
   setQuiet(quiet: boolean): void {
     if (quiet !== this.quiet) this.scene = null
     this.quiet = quiet

@@ -5,7 +5,7 @@ import { isCut, workingLossy } from '../failures'
 import { BADGED, TRAIT, traitsOf } from '../named'
 import type { Paths } from '../paths'
 import { LinkKind, linkKind, subtreeSizes } from '../tree'
-import { NOBODY_WRONG, wrongOf } from '../wrong'
+import { wrongOf } from '../wrong'
 import { badgeOf } from './badges'
 import { namesWrong } from './names'
 import { LOOK, lookOf, type Scene } from './scene'
@@ -47,7 +47,7 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
     scene.home = state.home.slice()
     changes.links = true
   }
-  const [before, wrong] = [scene.wrong, scene.quiet ? NOBODY_WRONG : wrongOf(state)]
+  const [before, wrong] = [scene.wrong, wrongOf(state)]
   changes.wrong ||=
     before.isWidespread !== wrong.isWidespread ||
     before.nodes.length !== wrong.nodes.length ||

@@ -151,6 +151,14 @@ describe('amber', () => {
   })
 })
 
+it('keeps the wrong nodes on a quiet map, because the introduction explains them', () => {
+  const { scene, state } = line(5)
+  scene.quiet = true
+  state.flags[3]! |= FLAG.wrong(1)
+  absorbState(scene, state, new Paths(), noChanges())
+  expect(scene.wrong.nodes).toEqual([3])
+})
+
 describe('the label of a link', () => {
   it.each([
     [LINK.acceptedForth | LINK.acceptedBack, 'failed', 'node-0 and node-1 still use it'],

@@ -51,7 +51,7 @@ export interface Scene {
   lifted?: number | undefined
   /** The network has mobile nodes. */
   walks: boolean
-  /** Trails, deliveries and wrong nodes are hidden. */
+  /** Trails and deliveries are hidden. */
   quiet: boolean
   /** The losses of control messages are shown. */
   control: boolean
