@@ -68,7 +68,7 @@ class Unsubscribe(_Subscription):
         "unsubscribed from [{channel}][{content}]",
         "nodes unsubscribe",
     )
-    symbol, effect = "sub", "change"
+    symbol, effect = "unsub", "change"
     covered_by = (Promise.QUIET,)
     menu = Menu("node", "s", when="subscribed")
     on = False

@@ -205,6 +205,11 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.arrow(r), fill: 'pub' }]
     case 'sub':
       return [{ d: shape.chevron(r), stroke: 'sub', width: Math.max(1.4, r * 0.5) }]
+    case 'unsub':
+      return [
+        { d: shape.circle(r), fill: 'panel', stroke: 'sub', width: r * 0.26 },
+        { d: shape.line(r * 0.48), stroke: 'sub', width: r * 0.3 },
+      ]
     case 'sub-crowd':
       return [{ d: shape.square(r / 4), fill: 'sub' }]
     case 'ripple':
@@ -319,6 +324,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   corrupted: 3.1,
   pub: 6.6,
   sub: 4.3,
+  unsub: 5.8,
   structure: 4,
   cross: 4,
   restore: 6,

@@ -136,6 +136,7 @@ describe('timeline marks', () => {
       { t: 0, do: 'subscribe', node: 'b', channel: 'c' },
       { t: 0, do: 'publish', node: 'b', channel: 'c' },
       { t: 0, do: 'publish', node: 'a', channel: 'c' },
+      { t: 3, do: 'unsubscribe', node: 'b', channel: 'c' },
       { t: 5, do: 'fail-node', node: 'a' },
       { t: 9, do: 'fail-node', node: 'b' },
     ]
@@ -143,6 +144,7 @@ describe('timeline marks', () => {
     expect(made.map((m) => [m.t, m.symbol, m.effect, m.label, m.node])).toEqual([
       [0, 'sub', 'change', '2 nodes subscribe', -1],
       [0, 'pub', 'none', '2 nodes publish', -1],
+      [3, 'unsub', 'change', 'B unsubscribes from c', 1],
       [5, 'cross', 'fault', 'A fails', 0],
     ])
   })

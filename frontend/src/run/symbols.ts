@@ -32,6 +32,7 @@ export type Glyph =
   | 'corrupted'
   | 'pub'
   | 'sub'
+  | 'unsub'
   | 'sub-crowd'
   | 'ripple'
   | 'structure'

@@ -103,7 +103,7 @@ export const COMMANDS = {
     "present": "unsubscribes from [{channel}][{content}]",
     "past": "unsubscribed from [{channel}][{content}]",
     "many": "nodes unsubscribe",
-    "symbol": "sub",
+    "symbol": "unsub",
     "effect": "change",
     "service": true,
     "fields": [
