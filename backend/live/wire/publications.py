@@ -8,7 +8,7 @@ from backend.live.wire.base import Outgoing
 from engine.run.air.types import Air
 from engine.run.intervals.types import Intervals
 from engine.run.measure.delivery_states import SubscriberGroup
-from engine.run.routes.types import NextHops, RingEntries
+from engine.run.routes.types import LeaseRules, NextHops, RingEntries, Unsubscription
 
 KEPT_AIRS = 4
 
@@ -77,4 +77,8 @@ class Routes(Outgoing):
 
     type: Literal["routes"] = "routes"
     next_hops: NextHops | None = Field(description="towards the subscriber in `show`, or the only subscriber")
-    ring: RingEntries | None = Field(description="for the channel in `show`, or that of a new subscription")
+    ring: RingEntries | None = Field(
+        description="for the channel in `show`, or that of a new subscription, an unsubscription or a repair"
+    )
+    unsubscription: Unsubscription | None = None
+    leases: LeaseRules | None = Field(default=None, description="null: none are declared, or `ring` is null")

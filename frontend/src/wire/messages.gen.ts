@@ -621,6 +621,23 @@ export interface Drawing {
   unit_m: number | null;
 }
 
+/** The lease of an entry that is not empty. The entry's age counts from `renewed_t`. */
+export interface EntryLease {
+  renewed_t: number;
+  /** `expired`: it is stale, and the next check will replace or delete it */
+  state: 'fresh' | 'stale' | 'expired';
+  /** the age beyond which it is stale at this node */
+  stale_s: number;
+  /** the age beyond which it has expired at this node */
+  expiry_s: number;
+}
+
+/** Names an entry by its node and its position. */
+export interface EntryName {
+  node: number;
+  position: number;
+}
+
 /** Body of every error response. */
 export interface ErrorBody {
   error: Problem;
@@ -1254,6 +1271,36 @@ export interface Lead {
   ref?: number | null;
 }
 
+/** What a protocol declares about its leases. The texts are complete sentences. */
+export interface LeaseRules {
+  /** the name of the message that renews an entry */
+  message: string;
+  /** an older entry is stale */
+  lease: LeaseTimer;
+  /** an older entry has expired */
+  expiry: LeaseTimer;
+  /** the period of the search for expired entries */
+  check: LeaseTimer;
+  on_expiry: 'replace' | 'delete';
+  /** what nodes do with a stale entry */
+  stale_text: string;
+  /** what a check does with an expired entry */
+  expiry_text: string;
+  /** what a candidate is; empty: there are no candidates */
+  candidate_text: string;
+  /** when an entry gets a candidate, or empty */
+  no_candidate_text: string;
+}
+
+/** A time that governs leases, and the parameter that sets it. */
+export interface LeaseTimer {
+  param: string;
+  /** the effective value, which may exceed the parameter's */
+  seconds: number;
+  /** the words before the value, such as `expiry at` */
+  phrase: string;
+}
+
 /** For watchers: the owner has gone on in another session. */
 export interface Led {
   type: 'led';
@@ -1667,6 +1714,28 @@ export interface Obstacle {
   reason: string;
   /** the label of the way out that a proposal for this choice has */
   way_out: string;
+}
+
+/** The entries that point at a position of the only node that has left. */
+export interface OldEntries {
+  /** the positions of that node */
+  node_positions: number[];
+  /** the positions of the old entries, in ascending order */
+  positions: number[];
+  /** null: entries have no age */
+  fresh: number | null;
+  /** including the expired entries; null: entries have no age */
+  stale: number | null;
+  /** null: the protocol has no candidates */
+  with_candidate: number | null;
+  /** the wrong entries that are not old */
+  other_wrong: number;
+  /** null: not observed from the beginning */
+  replaced: ReplacedEntries | null;
+  /** the latest since the node left, in order */
+  publications: Waste[];
+  /** the wasted messages of all publications since then; null: not known */
+  wasted: number | null;
 }
 
 /** Which node or command set a value that a node shows, and what caused that. */
@@ -2328,6 +2397,33 @@ export interface RepeatedValue {
   times: number;
 }
 
+/** The entries that were old, and are not old now. */
+export interface ReplacedEntries {
+  count: number;
+  /** how many of them a check has replaced or emptied */
+  expired: number;
+  /** how many of them are empty now */
+  empty: number;
+  /** how many of them are wrong now */
+  wrong: number;
+  /** the subscribers at which they point now */
+  next_nodes: number[];
+}
+
+/** How an entry has stopped pointing at the position `before` of a node that has unsubscribed. */
+export interface Replacement {
+  t: number;
+  before: number;
+  /** its value right afterwards; -1: it was emptied */
+  after: number;
+  /** its age at that time; null: entries have no age */
+  age_s: number | null;
+  /** `check`: it had expired; `timer`: any other periodic rule */
+  cause: 'check' | 'message' | 'timer';
+  /** the name of the message if that is the cause, or empty */
+  message: string;
+}
+
 /** Another run for an existing session. */
 export interface RestartAsked {
   scenario: Record<string, unknown> | null;
@@ -2391,9 +2487,13 @@ export interface RingEntries {
   entries: RingEntry[];
   /** the latest, until the next publication or a renumbering of the ring */
   subscription: NewSubscription | null;
+  /** after a fault, the routes are the lowest layer that is wrong */
+  is_repair?: boolean;
+  /** the entry to explain: where the latest wasted route begins, or else the oldest of the old entries, of the replaced entries, or in a repair of the wrong entries */
+  focus?: EntryName;
 }
 
-/** The next subscriber that a node stores for one of its ring positions. All values but `node` are positions. */
+/** The next subscriber that a node stores for one of its ring positions. `next` and `candidate` are positions. An optional field is missing if it does not apply or is not known. */
 export interface RingEntry {
   node: number;
   /** the `key` of its row in the node's table */
@@ -2403,6 +2503,18 @@ export interface RingEntry {
   /** it replaces `next` unless that is renewed */
   candidate: number;
   is_wrong: boolean;
+  /** the node at `next`, if it subscribes */
+  next_node?: number;
+  /** the node at `candidate`, if it subscribes */
+  candidate_node?: number;
+  /** if the protocol declares leases */
+  lease?: EntryLease;
+  /** when a message made it the candidate */
+  candidate_t?: number;
+  /** the entry is old: `next` is a position of this node, which has left */
+  old_node?: number;
+  /** the entry was old, and is not old now */
+  replaced?: Replacement;
 }
 
 /** The routing entries that the pictures draw. It replaces the previous message of its type. */
@@ -2410,8 +2522,11 @@ export interface Routes {
   type: 'routes';
   /** towards the subscriber in `show`, or the only subscriber */
   next_hops: NextHops | null;
-  /** for the channel in `show`, or that of a new subscription */
+  /** for the channel in `show`, or that of a new subscription, an unsubscription or a repair */
   ring: RingEntries | null;
+  unsubscription: Unsubscription | null;
+  /** null: none are declared, or `ring` is null */
+  leases: LeaseRules | null;
 }
 
 /** A row of a table. */
@@ -2611,6 +2726,12 @@ export interface SendLine {
   over: string;
   /** the message's fields, by name */
   fields: Record<string, unknown>;
+}
+
+/** How often a kind of message was sent. */
+export interface SentMessages {
+  message: string;
+  count: number;
 }
 
 /** The public information about a session. */
@@ -3207,6 +3328,24 @@ export interface Unlinked {
   note: string | null;
 }
 
+/** The latest unsubscription, until a node subscribes or a fault occurs. */
+export interface Unsubscription {
+  t: number;
+  channel: string;
+  /** its node, after those that left before the routes were correct again */
+  nodes: number[];
+  /** what the request itself has sent; null: not observed */
+  sent: SentMessages[] | null;
+  /** no message announces it, now or later; null: not declared */
+  is_silent: boolean | null;
+  /** a sentence about what the node does, which begins with `It`; or empty */
+  leaving_text: string;
+  /** for this channel; null: there is no ring */
+  wrong_entries: number | null;
+  /** null: there is no ring, a lower layer is wrong, or several nodes have left */
+  old: OldEntries | null;
+}
+
 /** Run until this next happens, then pause. */
 export interface Until {
   type: 'until';
@@ -3328,6 +3467,18 @@ export interface WarningDetail {
   subject: string;
   /** identifies the warning within its run, while the numbers in its text change */
   key: string;
+}
+
+/** The wasted messages of a publication of which no copy is left. A message is wasted if its sender used an old entry, and neither it nor its later copies served a subscriber. */
+export interface Waste {
+  /** the publication's number */
+  number: number;
+  /** all its messages, without the radio's repetitions */
+  sent: number;
+  /** the sender and the receiver of each wasted message */
+  route: number[][];
+  /** the entry that the first of them used */
+  begins: EntryName | null;
 }
 
 /** A remedy: a change to a refused or unsuitable scenario after which it starts. */

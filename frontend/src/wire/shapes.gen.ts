@@ -116,6 +116,10 @@ export const SHAPES = {
 
   Drawing: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "unit_m": {"any": ["number", "null"]}},
 
+  EntryLease: {"renewed_t": "number", "state": {"is": ["fresh", "stale", "expired"]}, "stale_s": "number", "expiry_s": "number"},
+
+  EntryName: {"node": "number", "position": "number"},
+
   ErrorBody: {"error": "Problem", "preview": {"any": ["FilePreview", "null"]}},
 
   ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string", "kind": {"any": ["undefined", {"any": [{"is": ["plug-in", "no-such-publication"]}, "null"]}]}, "searched": {"any": ["undefined", {"any": ["Searched", "null"]}]}},
@@ -204,6 +208,10 @@ export const SHAPES = {
 
   Lead: {"type": {"is": ["lead"]}, "session": "string", "ref": {"any": ["number", "null"]}},
 
+  LeaseRules: {"message": "string", "lease": "LeaseTimer", "expiry": "LeaseTimer", "check": "LeaseTimer", "on_expiry": {"is": ["replace", "delete"]}, "stale_text": "string", "expiry_text": "string", "candidate_text": "string", "no_candidate_text": "string"},
+
+  LeaseTimer: {"param": "string", "seconds": "number", "phrase": "string"},
+
   Led: {"type": {"is": ["led"]}, "session": "string"},
 
   Lesson: {"name": "string", "title": "string", "summary": "string", "rules": "string", "scenarios": {"list": {"map": "unknown"}}, "steps": {"list": "LessonStep"}, "challenge": {"any": ["Challenge", "null"]}},
@@ -275,6 +283,8 @@ export const SHAPES = {
   NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}, "channel_utilisation": {"any": ["undefined", {"any": ["number", "null"]}]}, "radio_on_share": {"any": ["undefined", {"any": ["number", "null"]}]}},
 
   Obstacle: {"reason": "string", "way_out": "string"},
+
+  OldEntries: {"node_positions": {"list": "number"}, "positions": {"list": "number"}, "fresh": {"any": ["number", "null"]}, "stale": {"any": ["number", "null"]}, "with_candidate": {"any": ["number", "null"]}, "other_wrong": "number", "replaced": {"any": ["ReplacedEntries", "null"]}, "publications": {"list": "Waste"}, "wasted": {"any": ["number", "null"]}},
 
   Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
 
@@ -376,17 +386,21 @@ export const SHAPES = {
 
   RepeatedValue: {"value": "string", "times": "number"},
 
+  ReplacedEntries: {"count": "number", "expired": "number", "empty": "number", "wrong": "number", "next_nodes": {"list": "number"}},
+
+  Replacement: {"t": "number", "before": "number", "after": "number", "age_s": {"any": ["number", "null"]}, "cause": {"is": ["check", "message", "timer"]}, "message": "string"},
+
   RestartAsked: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}, "token": "string"},
 
   Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
 
   RingCopy: {"t": "number", "sender": "number", "receiver": "number", "start": "number", "goal": "number", "end": "number", "parent": "number", "replaces": "number", "length": "number", "next": "number", "jumps": {"list": "Jump"}, "more_jumps": "number", "is_farthest": "boolean", "fault": {"is": ["", "goal-outside", "left", "overlap"]}, "passed": {"list": "number"}},
 
-  RingEntries: {"channel": "string", "entries": {"list": "RingEntry"}, "subscription": {"any": ["NewSubscription", "null"]}},
+  RingEntries: {"channel": "string", "entries": {"list": "RingEntry"}, "subscription": {"any": ["NewSubscription", "null"]}, "is_repair": {"any": ["undefined", "boolean"]}, "focus": {"any": ["undefined", "EntryName"]}},
 
-  RingEntry: {"node": "number", "key": "number", "position": "number", "next": "number", "candidate": "number", "is_wrong": "boolean"},
+  RingEntry: {"node": "number", "key": "number", "position": "number", "next": "number", "candidate": "number", "is_wrong": "boolean", "next_node": {"any": ["undefined", "number"]}, "candidate_node": {"any": ["undefined", "number"]}, "lease": {"any": ["undefined", "EntryLease"]}, "candidate_t": {"any": ["undefined", "number"]}, "old_node": {"any": ["undefined", "number"]}, "replaced": {"any": ["undefined", "Replacement"]}},
 
-  Routes: {"type": {"is": ["routes"]}, "next_hops": {"any": ["NextHops", "null"]}, "ring": {"any": ["RingEntries", "null"]}},
+  Routes: {"type": {"is": ["routes"]}, "next_hops": {"any": ["NextHops", "null"]}, "ring": {"any": ["RingEntries", "null"]}, "unsubscription": {"any": ["Unsubscription", "null"]}, "leases": {"any": ["LeaseRules", "null"]}},
 
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number", "details": {"list": "CellDetails"}},
 
@@ -407,6 +421,8 @@ export const SHAPES = {
   Select: {"type": {"is": ["select"]}, "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}},
 
   SendLine: {"t": "number", "node": "number", "kind": {"is": ["send"]}, "message": "string", "to": "number", "over": "string", "fields": {"map": "unknown"}},
+
+  SentMessages: {"message": "string", "count": "number"},
 
   SessionInfo: {"id": "string", "name": "string", "protocol": "string", "nodes": "number", "t": "number", "digest": "string", "viewers": "number", "playing": "boolean", "parked": "boolean"},
 
@@ -512,6 +528,8 @@ export const SHAPES = {
 
   Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "lead_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
 
+  Unsubscription: {"t": "number", "channel": "string", "nodes": {"list": "number"}, "sent": {"any": [{"list": "SentMessages"}, "null"]}, "is_silent": {"any": ["boolean", "null"]}, "leaving_text": "string", "wrong_entries": {"any": ["number", "null"]}, "old": {"any": ["OldEntries", "null"]}},
+
   Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
 
   UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "read_as": "string", "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}, "file_notes": {"list": "FileNote"}, "mesh": {"any": ["MeshProposal", "null"]}},
@@ -529,6 +547,8 @@ export const SHAPES = {
   Voted: {"type": {"is": ["voted"]}, "ref": "number", "state": {"is": ["open", "closed", "replaced", "lost"]}, "answer": {"any": [{"list": "string"}, "null"]}},
 
   WarningDetail: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["removed-parameter", "after-the-end", "trace-times", "wildcards", "similar-channels", "positions", "ignored-data", "code", "protocol-check", "replaced-protocol", "small-table", "overflow", "neighbour-limit", "depth-limit", "reordering", "unreachable-nodes", "strict-threshold", "no-link-selection", "early-publications", "radio-range", "missing-links", "device-settings", "long-frames", "overload", "no-carrier-sense", "no-acks", "no-effect", "untraced", "duty-cycle", "sleep-overload", "briefly-on", "traffic-gap", "battery-current", "warm-up", "unknown-metric", "out-of-reach", "ignored-requests", "unfinished", "kept", "healing-not-final", "healing-overlaps"]}, "subject": "string", "key": "string"},
+
+  Waste: {"number": "number", "sent": "number", "route": {"list": {"list": "number"}}, "begins": {"any": ["EntryName", "null"]}},
 
   WayOut: {"label": "string", "change": {"map": "unknown"}, "outcome": "string"},
 
