@@ -12,6 +12,7 @@
   import LinksField from './LinksField.svelte'
   import PlayDrawing from './PlayDrawing.svelte'
   import Sheet from './Sheet.svelte'
+  import { openModal } from '../ui/modal'
   import Tools from './Tools.svelte'
 
   const current = ui.drawing === 'current'
@@ -23,7 +24,7 @@
   let isOpen = $state(false)
 
   onMount(() => {
-    dialog?.showModal()
+    if (dialog) openModal(dialog)
     isOpen = true
   })
   $effect(() => void sheet?.focus())

@@ -1,6 +1,7 @@
 <!-- Shows the command palette, which searches all commands, nodes and links, and displays the forms of commands. -->
 <script lang="ts">
   import { flushSync, onMount, tick } from 'svelte'
+  import { openModal } from '../ui/modal'
   import { introduction } from '../state/introduction.svelte'
   import { ui, type PalettePage } from '../state/openPanels.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
@@ -52,7 +53,7 @@
   const active = $derived(Math.min(pointed, listed.length - 1))
 
   onMount(() => {
-    dialog.showModal()
+    openModal(dialog)
     ;(field ?? dialog.querySelector<HTMLElement>('[role=group]'))?.focus()
     // Closing returns the focus to where it was, which removing the element would not do.
     return () => dialog.close()

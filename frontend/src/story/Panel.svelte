@@ -1,6 +1,8 @@
 <!-- Shows a button in the story line, and the panel that it opens above everything else. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { session } from '../run/session.svelte'
+  import { openModal } from '../ui/modal'
 
   interface Props {
     label: string
@@ -25,9 +27,13 @@
       top: `${bottom + 6}px`,
       maxHeight: `${innerHeight - bottom - 14}px`,
     })
-    panel.showModal()
+    openModal(panel)
     panel.focus()
   }
+
+  // The panel would cover the presenter's next step or question.
+  const task = $derived(`${session.followedStep?.step} ${session.poll?.id}`)
+  $effect(() => void (task && panel.close()))
 
   /** A click on the backdrop has the dialog as its target. */
   function closeIfOutside({ target, clientX: x, clientY: y }: MouseEvent): void {

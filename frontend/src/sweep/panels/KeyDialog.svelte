@@ -1,13 +1,14 @@
 <!-- Asks for the key that this server wants for sweeps. -->
 <script lang="ts">
   import { onMount } from 'svelte'
+  import { openModal } from '../../ui/modal'
   import { sweepKey } from '../key.svelte'
 
   let { wrong }: { wrong: boolean } = $props()
   let dialog = $state.raw<HTMLDialogElement>()
   let key = $state('')
 
-  onMount(() => dialog?.showModal())
+  onMount(() => dialog && openModal(dialog))
 
   function submit(e: SubmitEvent): void {
     e.preventDefault()
