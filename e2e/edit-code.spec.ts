@@ -177,6 +177,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
     expect(page.frames()).toHaveLength(1)
     await button(page, 'Run this code').click()
     await until(page, () => window.ringcast.verified === true, PYTHON_MS)
+    await expect(page, 'a reload would offer the code again').toHaveURL(link)
     await expect(page.getByLabel('Printed by the code')).toContainText('lost')
     await expect((await fileMenu(page)).getByLabel('Start from')).toHaveValue(/^link\./)
     await page.keyboard.press('Escape')

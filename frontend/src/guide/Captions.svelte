@@ -148,7 +148,7 @@
       ...cut(),
     }),
     repair: () => ({
-      ...repairWords(fault ?? SUGGESTED, run.summary, isHealed),
+      ...repairWords(fault ?? SUGGESTED, run.summary, isHealed ? (watch?.took_s ?? null) : null),
       action: 'Publish again',
       next: isHealed && !asking ? () => void publishAgain() : null,
     }),

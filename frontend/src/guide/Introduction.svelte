@@ -7,12 +7,10 @@
   import { run } from '../run/run.svelte'
   import { introduction, RING_WORDS, type Caption } from '../state/introduction.svelte'
   import { notices } from '../state/notices.svelte'
-  import { FIRST_VISIT, opening } from '../state/open.svelte'
+  import { FIRST_VISIT, opening, PSVR_EXAMPLE } from '../state/open.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { asProblem } from '../wire/api'
 
-  /** This example opens just before its first publication. */
-  const PSVR_RUN = { example: 'psvr-mesh', play: false }
   /** The unfolding has faded in at this point, and still shows the map. */
   const FOLDED = 0.06
 
@@ -34,7 +32,7 @@
 
   async function openPsvr(): Promise<void> {
     try {
-      if (await opening.replace(PSVR_RUN)) introduction.leave('city')
+      if (await opening.replace({ example: PSVR_EXAMPLE, play: false })) introduction.leave('city')
     } catch (error) {
       notices.showError('The introduction cannot continue', asProblem(error))
     }

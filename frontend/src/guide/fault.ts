@@ -2,6 +2,7 @@
 import type { Summary } from '../run/measures/summary'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Caption } from '../state/introduction.svelte'
+import { timeText } from '../util/timeText'
 
 /** The link that the introduction suggests. It belongs to the tree and to the first publication's route. */
 export const SUGGESTED = { do: 'fail-link', link: ['F', 'K'] } satisfies ScenarioEvent
@@ -10,15 +11,18 @@ export const REPAIR_SPEED = 5
 
 export const isFault = (event: ScenarioEvent): boolean => event.do === 'fail-link' || event.do === 'fail-node'
 
-/** Returns the words for the time from the fault until the visitor continues. While any node is wrong, some node is amber. */
+/**
+ * Returns the words for the time from the fault until the visitor continues. While any node is wrong, some node is amber.
+ * `healing_s` is the time that the repair has taken, or null while it lasts.
+ */
 export function repairWords(
   fault: ScenarioEvent,
   summary: Pick<Summary, 'wrong'> | null,
-  isHealed: boolean,
+  healing_s: number | null,
 ): Pick<Caption, 'title' | 'text'> {
-  if (isHealed)
+  if (healing_s !== null)
     return {
-      title: 'PSVR has healed the network.',
+      title: `PSVR has healed the network in ${timeText(healing_s)}.`,
       text: 'No node was in charge of the repair. Each corrected itself from what its neighbours said.',
     }
   const what = fault.link ? `The link ${fault.link.join('–')} is cut` : `Node ${fault.node} is off`

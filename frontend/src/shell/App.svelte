@@ -91,6 +91,7 @@
 
   // A reload runs no code by itself.
   let editedRun = embedding ? null : takeEditedRun()
+  if (editedRun) introduction.end() // it would hide the offer below
   $effect(() => {
     const kept = run.welcomed && editedRun
     if (!kept) return
@@ -162,7 +163,7 @@
     else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
-    else if (introduction.chapter && !sweepPage.sweep) introduction.end()
+    else if (introduction.chapter && !sweepPage.sweep) void opening.skipIntroduction()
     else if (picked.message) picked.releaseMessage()
     else if (ui.drawer === 'selection') ui.drawer = null
     else if (comparison.inspected.selection || run.selection) comparison.select(null)

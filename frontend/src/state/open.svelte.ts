@@ -31,6 +31,8 @@ import { CLOSE } from '../wire/messages.gen'
 import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
 export const FIRST_VISIT = 'first-visit'
+/** The example with the paper's PSVR. It opens just before its first publication. */
+export const PSVR_EXAMPLE = 'psvr-mesh'
 export const FIRST_NETWORK = 'leipzig'
 
 /** Why no run can be shown. */
@@ -103,7 +105,12 @@ class Opening {
       if (!sweepPage.sweep) untrack(() => this.openPostponed())
     })
     $effect(() => {
-      if (session.diverged) untrack(() => notices.clearDescription())
+      if (!session.diverged) return
+      untrack(() => {
+        notices.clearDescription()
+        // An edited run gets no new link, so nothing else would remove the link that it was opened from.
+        if (this.edited) this.from = ''
+      })
     })
     $effect(() => {
       const { link } = run
@@ -309,6 +316,20 @@ class Opening {
     const isWanted = this.headFor(newRunKey())
     this.introducing = true
     return this.openExample(isWanted)
+  }
+
+  /** Ends the introduction with a run of the paper's PSVR. The first chapter shows PSVR 2, so its run is replaced. */
+  async skipIntroduction(): Promise<void> {
+    const showsVariant = introduction.chapter === 'city'
+    introduction.end()
+    if (!showsVariant) return
+    this.still = null
+    try {
+      await this.replace({ example: PSVR_EXAMPLE, play: true })
+    } catch (error) {
+      if (this.shown) notices.showError('PSVR could not be started', asProblem(error))
+      else this.fail(error, { kind: 'none' })
+    }
   }
 
   private openExample(isWanted: () => boolean): Promise<void> {

@@ -55,8 +55,10 @@
   /** Runs the shared code and, if that succeeds, opens it in the editor as a draft. */
   async function play({ change: { origin, file, run }, original, before, after }: Read): Promise<void> {
     tried = true
-    const code = { origin, file, text: after }
+    const [code, { from }] = [{ origin, file, text: after }, opening]
     if (!(await trial.play(code, () => ({ link: run, play: opening.afterwards !== 'pause' })))) return
+    // The address keeps the link until the run is changed, so that a reload offers the code again.
+    opening.from = from
     draft.adopt(code, original, before)
     ui.source = { editing: true }
   }
