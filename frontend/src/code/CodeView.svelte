@@ -50,11 +50,12 @@
     return trial.watch()
   })
   const unedited = $derived(run.welcomed && !run.edited ? run.protocol?.name : undefined)
+  const task = $derived(ui.lesson === 'all' ? '' : (ui.lesson?.name ?? ''))
   $effect(() => {
-    const inLesson = ui.lesson !== null
+    void task
     if (!editing) return
-    if (unedited) untrack(() => draft.follow(unedited, inLesson).catch(trial.report))
-    else if (run.edited && !inLesson) untrack(() => trial.reopenDraft().catch(trial.report))
+    if (unedited) untrack(() => draft.follow(unedited, task).catch(trial.report))
+    else if (run.edited && !task) untrack(() => trial.reopenDraft().catch(trial.report))
   })
   const isOther = $derived(canRun && run.welcomed && session.owner && !trial.runsDraft)
   $effect(() => {

@@ -1,5 +1,6 @@
 /** Holds the draft, which is the code in the editor. Each change is stored at once, and other tabs follow it. */
 import { editor } from '../../state/editor'
+import { EXERCISE } from '../../state/exercises.svelte'
 import { inTab, readJson, saveText } from '../../util/storage'
 import { checksum, type ChangedCode } from './changeLink'
 import { KeptDrafts } from './keptDrafts'
@@ -69,10 +70,13 @@ class Draft {
     saveText(inTab, CHOICE, JSON.stringify([this.protocol, name]))
   }
 
-  /** Opens the draft that belongs to the run's protocol, unless the open draft is still relevant. Raises ApiError. */
-  async follow(protocol: string, inLesson: boolean): Promise<void> {
+  /**
+   * Opens the draft that belongs to the run's protocol, unless the open draft is still relevant. `task` is the name of
+   * the open lesson or exercise, or ''. Raises ApiError.
+   */
+  async follow(protocol: string, task: string): Promise<void> {
     const isSame = this.protocol === protocol || this.protocol === ''
-    const stays = isExercise(this.name) ? inLesson : this.name !== '' && isSame
+    const stays = isExercise(this.name) ? this.name === EXERCISE + task : this.name !== '' && isSame
     this.protocol = protocol
     if (stays) return
     await this.open(chosenBeside(protocol)).catch(() => this.open(protocol))
