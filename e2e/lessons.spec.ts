@@ -1,20 +1,16 @@
 /** Tests completing the lessons as a student would, with one wrong prediction and a solved challenge. */
-import { readdirSync } from 'node:fs'
-import { resolve } from 'node:path'
 import type { Locator } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { LESSONS } from './lessons.ts'
 import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
-import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
+import { clickNode, expect, live, menuItem, newRun, node, rested, speed, switchOff, until } from './page.ts'
 import { goToStep, openLearn, openLesson } from './setup.ts'
 import { story } from './story.ts'
+import { slider, timeButton } from './time.ts'
 import { visibleControls } from './uncovered.ts'
 
 const ARROW_STEP_PX = 20
-const FOLDER = resolve(import.meta.dirname, '../backend/lessons')
-const NAMES = readdirSync(FOLDER)
-  .filter((file) => file.endsWith('.md'))
-  .map((file) => file.replace(/^\d+-|\.md$/g, ''))
 
 /** Runs the lesson's step to its end, and presses Faster unless the step is already over. */
 async function run(panel: Locator): Promise<void> {
@@ -27,7 +23,7 @@ async function run(panel: Locator): Promise<void> {
 }
 
 /** The other lessons repeat the same steps with other data. */
-const CHOSEN = LONG ? NAMES : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
+const CHOSEN = LONG ? LESSONS : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
 
 test.describe('lessons', () => {
   test.setTimeout(300_000)
@@ -128,6 +124,62 @@ test.describe('lessons', () => {
         /To match or beat: .*The shared result does not count/s,
         { timeout: 30_000 },
       )
+    })
+  })
+
+  test('the verdict follows the run through undo, rewinding and reloads @slow', async ({ page, context }) => {
+    const challenge = page.getByTestId('challenge')
+    const verdict = challenge.getByRole('status').first()
+    async function attempt(failed: string): Promise<void> {
+      await switchOff(page, failed)
+      await clickNode(page, 'G')
+      await menuItem(page, 'Publish')
+      await until(page, () => window.ringcast.commands.at(-1) === 'publish')
+    }
+    const runIt = () => challenge.getByRole('button', { name: 'Run it' }).click()
+    async function stepBack(): Promise<void> {
+      await timeButton(page, 'One message back').click()
+      await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
+    }
+    await page.goto('/#lesson.leases.8')
+    await live(page)
+    await expect(challenge.getByRole('button', { name: 'Run it' })).toBeEnabled()
+
+    await test.step('a command before the challenge is refused with its reason', async () => {
+      await stepBack()
+      await switchOff(page, 'K')
+      await expect(verdict).toContainText('Not solved. The run was changed before the challenge begins')
+      await newRun(page, () => challenge.getByRole('button', { name: 'Try again' }).click())
+      await expect(verdict).toBeEmpty()
+    })
+
+    await test.step('after Undo, the next attempt gets its own verdict', async () => {
+      await attempt('J')
+      await runIt()
+      await expect(verdict).toContainText('No subscriber in reach missed it')
+      await page.keyboard.press('u')
+      await expect(verdict).toContainText('So far: 1 fault.')
+      await page.keyboard.press('u')
+      await expect(verdict).toBeEmpty()
+      await attempt('K')
+      await runIt()
+      await expect(verdict).toContainText('Solved with 1 fault')
+    })
+
+    await test.step('a result that is shared from the past counts, also after reloads', async () => {
+      await until(page, () => !window.ringcast.playing)
+      const bar = (await slider(page).boundingBox())!
+      await page.mouse.click((await page.evaluate(() => window.ringcast.timeX(40)))!, bar.y + bar.height / 2)
+      await until(page, () => window.ringcast.t < 42 && !window.ringcast.replaying)
+      await page.reload()
+      await expect(verdict).toContainText('Solved with 1 fault')
+      await challenge.getByRole('button', { name: 'Share the result' }).click()
+      const other = await context.newPage()
+      await other.goto(await page.getByTestId('result-url').inputValue())
+      const toBeat = other.getByText('To beat: 1 fault, as shared with you.')
+      await expect(toBeat).toBeVisible({ timeout: 30_000 })
+      await other.reload()
+      await expect(toBeat).toBeVisible({ timeout: 30_000 })
     })
   })
 

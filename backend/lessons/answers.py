@@ -113,4 +113,6 @@ class Result(BaseModel):
     )
     value: float = Field(description="the value of the measure that counts")
     text: str = Field(description="the value with its unit")
-    reason: str = Field(description="why it was refused; **bold** and `code` as in Markdown")
+    reason: str = Field(
+        description="why it was refused, or is another run; **bold** and `code` as in Markdown"
+    )

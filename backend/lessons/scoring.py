@@ -14,8 +14,10 @@ from engine.scenario.public import public_scenario
 from engine.scenario.scenario import Scenario, as_document, in_full
 
 LONGEST_S = 900.0
-"""A run of a challenge that took longer is not judged."""
-OTHER = Result(state="other run", value=0, text="", reason="")
+"""An attempt that has not ended after this time is refused."""
+OTHER = Result(
+    state="other run", value=0, text="", reason="This is not the run with which the challenge begins."
+)
 
 
 class Judged(NamedTuple):
@@ -79,10 +81,15 @@ class Scorer:
         """Score a student's attempt at the challenge: the `scenario` with the student's commands, up to the time `end_s`.
 
         The attempt is simulated again in small steps, since the condition that ends it may hold for a moment only.
-        The result is `OTHER` if the scenario is not this lesson's challenge, or if the attempt is too long.
+        The state is `other run` if the scenario is not this lesson's challenge.
         """
-        if not self._is_challenge(scenario) or end_s > self._start.begin + LONGEST_S:
+        start = self._start.begin
+        if not self._has_same_start(scenario):
             return OTHER
+        if any(event.t < start for event in scenario.events[len(self._start.run.scenario.events) :]):
+            reason = f"The run was changed before the challenge begins, which is at {start:g} s."
+            return OTHER.model_copy(update={"reason": reason})
+        is_overdue, end_s = end_s > start + LONGEST_S, min(end_s, start + LONGEST_S)
         # Resume from the snapshot of the previous call if this attempt continues it; else from the challenge's start.
         previous, snapshot, reached = self._judged, self._saved, False
         if previous and previous.leads_to(scenario, end_s):
@@ -99,16 +106,16 @@ class Scorer:
         self._judged = Judged(scenario, run.now, run.kept(), reached)
         if not ended and end_s >= run.now:
             run.advance(end_s)  # the commands since the latest look count, too
-        return self._result_at(now, ended)
+        result = self._result_at(now, ended)
+        if is_overdue and not ended:
+            reason = f"The attempt has not ended within {LONGEST_S:g} s."
+            return result.model_copy(update={"state": "refused", "reason": reason})
+        return result
 
-    def _is_challenge(self, scenario: Scenario) -> bool:
-        """Return whether the scenario equals the lesson's own scenario until the challenge begins."""
-        original, start = self._start.run.scenario, self._start.begin
-        earlier_events, added_events = (
-            scenario.events[: len(original.events)],
-            scenario.events[len(original.events) :],
-        )
-        if earlier_events != original.events or any(event.t < start for event in added_events):
+    def _has_same_start(self, scenario: Scenario) -> bool:
+        """Return whether the scenario is the lesson's own scenario, apart from further commands."""
+        original = self._start.run.scenario
+        if scenario.events[: len(original.events)] != original.events:
             return False
         run = self._start.run
         chosen = {

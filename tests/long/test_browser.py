@@ -6,7 +6,19 @@ from tests.environment import playwright
 
 
 @pytest.mark.parametrize(
-    "name", ["lessons", "layout", "first-visit", "in-flight", "sweep", "demos", "draw", "heal", "publish"]
+    "name",
+    [
+        "lessons",
+        "layout",
+        "first-visit",
+        "in-flight",
+        "sweep",
+        "demos",
+        "draw",
+        "heal",
+        "publish",
+        "viewer-panels",
+    ],
 )
 def test_the_browser_tests_pass_with_all_lessons_window_sizes_and_hosts(name):
     options = ["--config=e2e/playwright.config.ts", f"--output=test-results/long-{name}"]

@@ -1,6 +1,7 @@
 """Serves the lessons and exercises, and judges whether a run has solved a lesson's challenge."""
 
 import asyncio
+from math import inf
 from pathlib import Path as FilePath
 from typing import Annotated
 
@@ -60,8 +61,8 @@ async def counterexample(server: Server, name: Name) -> Response:
 
 @router.get("/sessions/{id}/lessons/{name}", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: Name) -> Result:
-    """Whether a session has solved the challenge of a lesson, and how well."""
-    scenario, now_s = await server.sessions.on(id, lambda session: (session.run.scenario, session.run.now))
+    """Whether a session has solved the challenge of a lesson, and how well. Looking at the past changes nothing."""
+    scenario, now_s = await server.sessions.on(id, lambda track: (track.present.scenario, track.present.now))
     return await server.sessions.answers.find(
         lambda: lessons.played(name, server.settings.lessons).judge(scenario, now_s)
     )
@@ -69,11 +70,14 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
 
 @router.post("/lessons/{name}/results", Where.WORKER, Cost.COUNTED, responses=refusals(404, 413))
 async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
-    """Whether the run in a share link, sent as `{"fragment": …}`, has solved the challenge of a lesson, and how well."""
+    """Whether the run in a share link, sent as `{"fragment": …}`, solves the challenge of a lesson, and how well.
+
+    The attempt is simulated to its end, whichever moment the link opens at.
+    """
 
     def judge() -> Result:
         shared = share_link.decode(body.fragment)
-        return lessons.played(name, server.settings.lessons).judge(shared.scenario, shared.end_s or 0.0)
+        return lessons.played(name, server.settings.lessons).judge(shared.scenario, inf)
 
     return await asyncio.to_thread(judge)
 

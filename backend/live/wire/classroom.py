@@ -34,6 +34,9 @@ class ShownStep(Strict):
     name: Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,100}$", description="of the lesson")]
     step: Annotated[int, Field(ge=1, le=1_000, description="1 is the first")]
     has_run: bool = Field(description="whether the step has run, so that its result is shown")
+    solved_with: Short | None = Field(
+        default=None, description="the result, such as `1 fault`, if the run has solved the step's challenge"
+    )
 
 
 class Look(Strict):

@@ -21,6 +21,11 @@
   const lesson = $derived(loaded?.name === name ? loaded : undefined)
   const step = $derived(lesson?.steps[shown.step - 1])
   const key = $derived(`${name}.${shown.step}`)
+  /** After a challenge with reordered messages, the closing text is about a search that only the presenter sees. */
+  const hidesConclusion = $derived(
+    step === lesson?.steps.at(-1) &&
+      (shown.solved_with ? lesson?.challenge?.reorders : lesson?.challenge?.hides_closing_text),
+  )
   const { unsent } = $derived(session.ownVote)
 
   // After a failure, the next step or connection is another attempt. `shown` changes with every move of the presenter's
@@ -46,7 +51,7 @@
     {step}
     number={shown.step}
     hasRun={shown.has_run}
-    after={lesson.challenge?.hides_closing_text && step === lesson.steps.at(-1) ? [] : step.after}
+    after={hidesConclusion ? [] : step.after}
     choice={unsent && unsent.question === step.prediction?.question ? unsent.option : choices[key]}
     onchoose={shown.has_run ? null : choose}
     {poll}
@@ -54,5 +59,20 @@
     {#snippet place()}<p class="place">
         {lesson.title} · Step {shown.step} of {lesson.steps.length}
       </p>{/snippet}
+    {#if lesson.challenge && step === lesson.steps.at(-1)}
+      <div role="status">
+        {#if shown.solved_with}
+          <p class="solved heading" {@attach (line) => line.scrollIntoView({ block: 'nearest' })}>
+            The presenter’s run has solved the challenge with {shown.solved_with}.
+          </p>
+        {/if}
+      </div>
+    {/if}
   </Step>
 {:else}{@render children()}{/if}
+
+<style>
+  .solved {
+    color: var(--legit);
+  }
+</style>

@@ -19,8 +19,10 @@ export function pollAction(): { label: string; does: () => void } | null {
   const [a, b] = place
   if (a === undefined && ui.parts) return null
   const verb = run.hunting ? 'guess' : b === undefined ? 'switch off' : 'cut'
+  const tied = poll.result.filter(({ votes }) => votes === poll.result?.[0]?.votes).length
+  const tie = tied > 1 ? ` (${tied} are tied)` : ''
   return {
-    label: a === undefined ? 'Run it' : `Run it: ${verb} ${placeName(place)}`,
+    label: a === undefined ? 'Run it' : `Run it: ${verb} ${placeName(place)}${tie}`,
     does() {
       if (a !== undefined && run.hunting) guess(place)
       else if (a !== undefined)

@@ -18,89 +18,53 @@
   import Inline from '../ui/Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
   import Prose from './Prose.svelte'
+  import { hasEnded } from './verdict.svelte.js'
 
-  let { lesson, challenge }: { lesson: OpenLesson; challenge: Challenge } = $props()
+  /** `verdict` is about the lesson's run, also while the student explores another run. */
+  let { lesson, challenge, verdict }: { lesson: OpenLesson; challenge: Challenge; verdict: Result | null } =
+    $props()
 
-  const PAUSE_MS = 400
   const SOLUTION_SPEED = 10
 
   const { name } = $derived(lesson.lesson)
-  let result = $state.raw<Result | null>(null)
   let own = $state.raw(untrack(() => ownBest(lesson.lesson)))
-  let restarts = $state(false)
-  let link = $state('')
 
+  const result = $derived(lesson.left ? null : verdict)
   const shown = $derived(lesson.showsSolution)
   const toBeat = $derived(lesson.toBeat ?? challenge.best)
   const isSolved = $derived(result?.state === 'solved')
-  const isRefused = $derived(result?.state === 'refused')
-  const hasEnded = $derived(isSolved || isRefused)
-  /** A student who lets the messages arrive without reordering them has made an attempt, too. */
-  const hasBegun = $derived(shown || session.diverged || (challenge.reorders && run.state?.playing === true))
+  const isOver = $derived(hasEnded(result))
+  /** The link to the result. It is dropped when the run gets other commands. */
+  let link = $derived.by((): string => {
+    void run.events
+    return ''
+  })
 
   // Only the solution is known to be long.
   $effect(() => {
     if (run.live && run.welcomed) session.speed(shown ? SOLUTION_SPEED : 1)
   })
 
-  // A result belongs to its run. It stays while the student explores another run.
-  $effect(() => {
-    void run.session
-    if (!lesson.left) result = null
-  })
-
-  // Look at the run from time to time, as long as the student acts. The first answer may take a second.
-  $effect(() => {
-    if (hasEnded || restarts || !run.live || run.edited || !hasBegun) return
-    const id = run.session
-    let timer = 0
-    /** Asks the server to judge the run, and schedules the next request. */
-    async function look(): Promise<void> {
-      const found = await api.judge(id, name).catch(() => null) // a lost connection is reported elsewhere
-      if (timer < 0) return
-      if (found) judged(found)
-      timer = window.setTimeout(() => void look(), PAUSE_MS)
-    }
-    void look()
-    return () => {
-      clearTimeout(timer)
-      timer = -1
-    }
-  })
-
-  /** Stores the result. If the challenge has ended, pauses the run and records the student's best solution. */
-  function judged(found: Result): void {
-    result = found
-    if (!hasEnded) return
-    session.pause()
-    if (media.compact) ui.drawer = null // the verdict needs the room
-    if (shown || !isSolved) return
-    keep(lesson.lesson, found, challenge.less_is_better)
-    own = ownBest(lesson.lesson)
-  }
-
   let box = $state.raw<HTMLElement>()
-  // On a phone the verdict may lie below the fold.
   $effect(() => {
-    if (hasEnded) box?.scrollIntoView({ block: 'nearest' })
+    if (!isOver) return
+    untrack(() => {
+      session.pause()
+      // On a phone the verdict needs the room, and may lie below the fold.
+      if (media.compact) ui.drawer = null
+      box?.scrollIntoView({ block: 'nearest' })
+    })
   })
-
-  /** Restarts the challenge, with the lesson's solution if `solution` is true. */
-  async function again(solution: boolean): Promise<void> {
-    result = null
-    link = ''
-    restarts = true // what the old run had achieved does not count
-    try {
-      await lesson.restart(solution)
-    } finally {
-      restarts = false
-    }
-  }
+  $effect(() => {
+    if (result?.state !== 'solved' || untrack(() => shown)) return
+    keep(lesson.lesson, result, challenge.less_is_better)
+    own = ownBest(lesson.lesson)
+  })
 
   async function share(): Promise<void> {
     try {
       const address = inPage ? pageAddress() : (await publicOrigin()) + publicPath('/')
-      link = `${address}#lesson.${name}.${(await api.link(run.session)).fragment}`
+      link = `${address}#lesson.${name}.${(await api.link(run.session, true)).fragment}`
     } catch (error) {
       notices.showError('The result cannot be shared', asProblem(error))
     }
@@ -112,8 +76,8 @@
     {#if lesson.toBeat}To beat: <b>{toBeat.text}</b>, as shared with you.
     {:else}To match or beat: <b>{toBeat.text}</b>.{/if}
     {#if own}Your best: <b>{own.text}</b>.{:else}{solvedEarlier(lesson.lesson)}{/if}
-    {#if lesson.ignoresSharedRun}The shared result does not count, because its run is from another version of
-      this challenge, or does not solve it.{/if}
+    {#if lesson.sharedRun && !lesson.toBeat}The shared result does not count, because its run is from another
+      version of this challenge, or does not solve it.{/if}
   </p>
   <div role="status">
     {#if result && isSolved}
@@ -123,38 +87,45 @@
           better than {lesson.toBeat ? 'the shared run' : "the lesson's solution"}!
         {:else}Solved with {result.text}.{/if}
       </p>
-    {:else if result && isRefused}
+    {:else if result && isOver}
       <p class="refused"><b>Not solved.</b> <Inline text={result.reason} /></p>
     {:else if result?.state === 'open' && !shown}<p class="mute">
         So far: {result.text}. {run.state?.playing ? 'Not solved yet.' : 'The run is paused.'}
       </p>
-    {:else if shown}<p class="mute">This is one solution.</p>
+    {:else if shown && !lesson.left}<p class="mute">This is one solution.</p>
     {/if}
   </div>
-  {#if isSolved && challenge.reorders}<CheckerSearch {name} conclusion={lesson.step.after} />
+  {#if verdict?.state === 'solved' && challenge.reorders}<CheckerSearch
+      {name}
+      conclusion={lesson.step.after}
+    />
   {:else if isSolved && challenge.hides_closing_text}<Prose paragraphs={lesson.step.after} />{/if}
   <div class="buttons">
-    {#if !hasEnded && !run.state?.playing}<button
+    {#if !isOver && !lesson.left && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
         onclick={() => session.start()}
       >
         <Icon name="play" />Run it
       </button>{/if}
-    {#if isSolved && !shown && !run.edited && !lesson.left}<button
-        class="outline"
-        onclick={() => void share()}
-      >
+    {#if isSolved && !shown}<button class="outline" onclick={() => void share()}>
         Share the result
       </button>{/if}
-    {#if result}<button class={isRefused ? 'solid' : 'outline'} onclick={() => void again(false)}>
+    {#if result}<button
+        class={isOver && !isSolved ? 'solid' : 'outline'}
+        onclick={() => void lesson.restart()}
+      >
         Try again
       </button>{/if}
-    {#if !isSolved}<button class="link" onclick={() => void again(true)}>Show a solution</button>{/if}
+    {#if !isSolved}<button class="link" onclick={() => void lesson.restart(true)}>
+        Show a solution
+      </button>{/if}
   </div>
-  {#if link}<CopyField url={link} label="Link to this result" testid="result-url" atOnce /><Unreachable
-      address={link}
-    />{/if}
+  {#if link}
+    <CopyField url={link} label="Link to this result" testid="result-url" atOnce />
+    <Unreachable address={link} />
+    {#if link.startsWith('#')}<p class="help">Append it to the URL of any <i>ringcast.html</i>.</p>{/if}
+  {/if}
   {#if !challenge.hides_closing_text}<Prose paragraphs={lesson.step.after} />{/if}
 </div>
 

@@ -11,6 +11,7 @@
   import Challenge from './Challenge.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
   import Step, { type PollSnippet } from './Step.svelte'
+  import { watchVerdict } from './verdict.svelte.js'
 
   /** `name`: says which lesson this is. */
   let { lesson, name, poll }: { lesson: OpenLesson; name: Snippet; poll: PollSnippet } = $props()
@@ -18,6 +19,7 @@
   const { steps, challenge } = $derived(lesson.lesson)
   const { step, phase, at } = $derived(lesson)
   const isPlaying = $derived(run.state?.playing === true && !lesson.left)
+  const verdict = $derived.by(watchVerdict(untrack(() => lesson)))
 
   // Every play button and Space run the step, and stop at its end.
   $effect(() => {
@@ -27,7 +29,8 @@
   })
   // The audience gets a step only together with its run.
   $effect(() => {
-    const shown = { name: lesson.lesson.name, step: at + 1, has_run: phase === 'after' }
+    const solved_with = verdict?.state === 'solved' ? verdict.text : null
+    const shown = { name: lesson.lesson.name, step: at + 1, has_run: phase === 'after', solved_with }
     if (!lesson.awaitsRun) session.presenterMap.report({ lesson: lesson.left ? null : shown })
   })
   onDestroy(() => session.presenterMap.report({ lesson: null }))
@@ -97,7 +100,7 @@
       </div>
     {/if}
   {/snippet}
-  {#if lesson.isChallenge && challenge}{#key lesson.attempts}<Challenge {lesson} {challenge} />{/key}{/if}
+  {#if lesson.isChallenge && challenge}<Challenge {lesson} {challenge} {verdict} />{/if}
   {#if isLate || (lesson.hasFailed && lesson.left)}
     <p class="amber" role="status" {@attach (note) => note.scrollIntoView({ block: 'nearest' })}>
       The pictures do not show this step yet.

@@ -9,7 +9,7 @@ import type { LessonAsked } from '../state/openPanels.svelte'
 import { opening } from '../state/open.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import type { Scenario } from '../run/scenario'
+import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { SPEEDS } from '../state/timeActions'
 import { visitedRuns, type VisitedRun } from '../state/visitedRuns'
 import { whenTrue } from '../util/whenTrue.svelte'
@@ -35,6 +35,8 @@ const SAME_S = 1e-6
 /** When the network fails, the WebSocket may report it this much later than a request does. */
 const SOCKET_FAILS_MS = 200
 
+const eventsOf = (scenario?: object | null): ScenarioEvent[] => (scenario as Scenario | null)?.events ?? []
+
 export class OpenLesson {
   readonly lesson: Lesson
   /** The lesson after this one. */
@@ -45,12 +47,10 @@ export class OpenLesson {
   choices = $state<Record<number, number>>({})
   /** The result of whoever shared the challenge. */
   toBeat = $state.raw<Result | null>(null)
-  /** A shared run has not solved the challenge, as happens if the lesson was edited after the run was shared. */
-  ignoresSharedRun = $state(false)
-  /** How often Back has begun the challenge again. */
-  attempts = $state(0)
+  /** The link of the run that was shared as a result; null: none. */
+  sharedRun = $state<string | null>(null)
   /** The session that runs the lesson, and the index of its scenario. */
-  private session = $state('')
+  session = $state('')
   private scenario = -1
   /** How many new runs are on their way. The run that is still shown says nothing about the step. */
   private restarts = $state(0)
@@ -58,8 +58,6 @@ export class OpenLesson {
   hasFailed = $state(false)
   /** The step whose run was shown last. */
   private reached = -1
-  /** Whether the run has the commands of the challenge's solution. */
-  showsSolution = $state(false)
 
   readonly step: LessonStep
   readonly isChallenge: boolean
@@ -100,6 +98,24 @@ export class OpenLesson {
 
   get awaitsRun(): boolean {
     return this.restarts > 0
+  }
+
+  /** The commands of the run beyond those of the step's scenario. */
+  get addedEvents(): ScenarioEvent[] {
+    return eventsOf(run.scenario).slice(eventsOf(this.lesson.scenarios[this.step.run]).length)
+  }
+
+  /** Whether the run has been simulated beyond the beginning of the step. */
+  get hasPassedStart(): boolean {
+    return run.present > this.step.start + NEAR_S
+  }
+
+  /** Whether the run has the commands of the challenge's solution. */
+  get showsSolution(): boolean {
+    const [solution, events] = [eventsOf(this.lesson.challenge?.solution), eventsOf(run.scenario)]
+    const isSame = (event: ScenarioEvent, k: number): boolean =>
+      JSON.stringify(event) === JSON.stringify(events[k])
+    return solution.length > eventsOf(this.lesson.scenarios[this.step.run]).length && solution.every(isSame)
   }
 
   get canAdvance(): boolean {
@@ -146,11 +162,8 @@ export class OpenLesson {
   async back(): Promise<void> {
     if (!this.hasRun) await this.go(this.at - 1)
     else if (!this.isChallenge) await this.go(this.at)
-    else {
-      // The run may hold the commands of the solution, so seeking in it would not be enough.
-      await this.restart()
-      this.attempts++
-    }
+    // The run may hold the commands of the solution, so seeking in it would not be enough.
+    else await this.restart()
   }
 
   /** Shows a step, at the moment when it begins. */
@@ -163,11 +176,12 @@ export class OpenLesson {
     if (ui.source?.editing && current.lesson !== this) ui.source = null
     session.dropPoll()
     // The navigation state names the step at once, although its run may take a while.
+    const result = this.isChallenge ? this.sharedRun : null
     if (ui.lesson === current.asked)
-      ui.lesson = current.asked = { name: this.lesson.name, step: this.at + 1, result: null }
+      ui.lesson = current.asked = { name: this.lesson.name, step: this.at + 1, result }
     const { start, run: scenario } = this.step
     const isOurs = this.ready && run.session === this.session && scenario === this.scenario
-    if (isOurs && !session.diverged && start <= run.present + NEAR_S) {
+    if (isOurs && !session.diverged && !this.addedEvents.length && start <= run.present + NEAR_S) {
       if (run.state?.playing) session.pause()
       if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) session.seek(start)
       this.arrive()
@@ -183,7 +197,6 @@ export class OpenLesson {
       if (!(await opening.replace({ scenario, from_s: this.step.start, play: solution }))) return
       this.scenario = this.step.run
       this.session = run.session
-      this.showsSolution = solution
       this.arrive()
     } catch (error) {
       this.hasFailed = true
@@ -208,7 +221,7 @@ export class OpenLesson {
   async challengeWith(fragment: string): Promise<void> {
     const found = await api.judgeLink(this.lesson.name, fragment)
     this.toBeat = found.state === 'solved' ? found : null
-    this.ignoresSharedRun = !this.toBeat
+    this.sharedRun = fragment
   }
 
   /** Returns what `arrive` has recorded about the run of the history entry, if that run belongs to this lesson. */
@@ -230,7 +243,6 @@ export class OpenLesson {
     if (record) {
       this.session = run.session
       this.scenario = this.step.run
-      this.showsSolution = record.isSolution
     }
     this.arrive()
     return true
@@ -240,7 +252,7 @@ export class OpenLesson {
   private arrive(): void {
     this.hasFailed = false
     this.reached = this.at
-    const lesson = { name: this.lesson.name, at: this.at, isSolution: this.showsSolution }
+    const lesson = { name: this.lesson.name, at: this.at }
     if (run.session === this.session) visitedRuns.update(opening.key, { lesson })
   }
 

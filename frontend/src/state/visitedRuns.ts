@@ -31,8 +31,8 @@ export interface VisitedRun {
   playing?: boolean
   /** Replays it up to its latest change, or to the moment when it was left. */
   link?: string | undefined
-  /** For a lesson's run: the index of the step that it showed last, and whether it runs the challenge's solution. */
-  lesson?: { name: string; at: number; isSolution: boolean } | undefined
+  /** For a lesson's run: the index of the step that it showed last. */
+  lesson?: { name: string; at: number } | undefined
 }
 
 /** Returns a sentence about what has replaced a run whose session has expired. */

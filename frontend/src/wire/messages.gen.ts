@@ -2449,7 +2449,7 @@ export interface Result {
   value: number;
   /** the value with its unit */
   text: string;
-  /** why it was refused; **bold** and `code` as in Markdown */
+  /** why it was refused, or is another run; **bold** and `code` as in Markdown */
   reason: string;
 }
 
@@ -2813,6 +2813,8 @@ export interface ShownStep {
   step: number;
   /** whether the step has run, so that its result is shown */
   has_run: boolean;
+  /** the result, such as `1 fault`, if the run has solved the step's challenge */
+  solved_with: string | null;
 }
 
 /** How long sleeping radios have been on since the warm-up, as in the run report. */

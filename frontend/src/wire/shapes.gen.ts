@@ -436,7 +436,7 @@ export const SHAPES = {
 
   Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}, "towards": {"any": ["string", "null"]}, "entries": {"any": ["string", "null"]}},
 
-  ShownStep: {"name": "string", "step": "number", "has_run": "boolean"},
+  ShownStep: {"name": "string", "step": "number", "has_run": "boolean", "solved_with": {"any": ["string", "null"]}},
 
   SleepingRadios: {"warmup_s": "number", "mean_radio_on_share": {"any": ["number", "null"]}, "most_awake": {"any": ["NodeBudget", "null"]}, "is_overloaded": "boolean", "has_traffic_gap": "boolean"},
 

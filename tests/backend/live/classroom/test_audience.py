@@ -190,7 +190,7 @@ def test_a_redirection_with_a_ref_is_confirmed_and_is_void_after_the_owners_retu
 
 def test_only_the_owner_can_share_a_lesson_step_and_a_selection_with_watchers(server: Serving) -> None:
     session = server.create()
-    step = {"name": "why-a-ring", "step": 2, "has_run": False}
+    step = {"name": "why-a-ring", "step": 2, "has_run": False, "solved_with": "1 fault"}
     view = {"box": None, "pane": "both", "selected": ["1", "2"], "lesson": step}
     with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
         presenter.send(type="look", **view)
