@@ -54,7 +54,7 @@ from engine.run.simulation.step_log import lowest_wrong
 
 RUN_STATE_S = 0.25
 EPISODE_S = 0.1
-"""The least time between two `run` messages that are sent early because the recovery's reading or step has changed."""
+"""The least time between two `run` messages that are sent early because the recovery or its misses have changed."""
 MAX_EVENTS, REPLAYED_EVENTS = 200, 5
 """The latest commands that a frame announces, and that a frame of a replay announces. A replay ends with `history`."""
 MAX_SAMPLES = 500
@@ -116,11 +116,11 @@ class Broadcast:
         self._inspector = Inspector(run, self.reader, self.meter)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._reading_due = 0.0
-        self._reading = _reading_and_step(run)  # at the latest throttled `run` message
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warnings = WarningCache(run, self.meter)
         self._publications = PublicationStream(run, self.send)
+        self._reading = self._urgent_facts()  # at the latest throttled `run` message
         self.trace()
 
     @property
@@ -420,18 +420,24 @@ class Broadcast:
             self._publications.emit(batch, now, at_once)
             self._log.emit(self.viewers, self.reader, batch)
         # The web UI takes the state of the recovery from the `run` message, so that must not lag behind the frames.
-        if now >= self._reading_due and _reading_and_step(self.run) != self._reading:
+        if now >= self._reading_due and self._urgent_facts() != self._reading:
             self._run_state_due, self._reading_due = now, now + EPISODE_S
         if at_once:
             self.meter.forget()  # the `run` message has its warning
         if at_once or now >= self._run_state_due:
             state = self.run_state()
-            self._reading = _reading_and_step(self.run)
+            self._reading = self._urgent_facts()
             self.send(state, "run")
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
         self._inspector.emit(self.viewers, now, at_once)
         self.emit_routes(None if at_once else now)
+
+    def _urgent_facts(self) -> tuple[RecoveryReading, int, int]:
+        """Return the facts about the recovery whose change makes it necessary to send the `run` message early."""
+        reading, samples = reading_of(self.run), self.run.samples
+        step = lowest_wrong(samples[-1][1] if samples and reading["phase"] != "unjudged" else ())
+        return reading, step, self._publications.updates_with_misses
 
     def emit_routes(self, now: float | None = None, *, only: Viewer | None = None) -> None:
         """Send viewers their `routes` message if it has changed. With the wall time `now`, it is throttled."""
@@ -505,9 +511,3 @@ class Broadcast:
                 viewer.send_frame(encoded[viewer.show], full=self.frames.complete)
             elif not viewer.lagging:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
-
-
-def _reading_and_step(run: Run) -> tuple[RecoveryReading, int]:
-    """Return the facts about the recovery whose change makes it necessary to send the `run` message early."""
-    reading = reading_of(run)
-    return reading, lowest_wrong(run.samples[-1][1] if run.samples and reading["phase"] != "unjudged" else ())

@@ -7,7 +7,7 @@ from backend.live.streaming.trace_reader import TraceBatch
 from backend.live.wire.publications import Delivered, Publication
 from backend.live.wire.timeline import MAX_HISTORY
 from engine.run.interactive.hunt import hunt_of
-from engine.run.measure.delivery_states import copies_of, is_at_rest, subscriber_groups
+from engine.run.measure.delivery_states import copies_of, is_at_rest, missed, subscriber_groups
 from engine.run.records import deliveries
 from engine.run.run import Run
 from engine.run.simulation.copies import Copies
@@ -27,6 +27,7 @@ class PublicationStream:
 
     def __init__(self, run: Run, send: Callable[[Publication, str], None]) -> None:
         self.run, self._send = run, send
+        self.updates_with_misses = 0  # how many of the messages so far have reported a miss
         self.mark_sent()
 
     def latest(self) -> list[Publication]:
@@ -71,6 +72,7 @@ class PublicationStream:
             # Log the completion only once. The first field of the progress last sent is its `done`.
             if done and p.expected and not (last_sent and last_sent[0]):
                 batch.lines.append(event_log.of_completion(p, final))
+            self.updates_with_misses += bool(missed(self.run, p))
             # The keys repeat, so that a queue holds no publication that is too old for the history.
             self._send(publication(self.run, p), f"publication {p.number % MAX_HISTORY}")
 

@@ -2,6 +2,7 @@
 
 from backend.live.wire.status import Flooded, Hunt, Outlook, Recovery
 from engine.run.interactive.hunt import hunt_of
+from engine.run.measure.misses import misses_of, subscription_misses_of
 from engine.run.measure.outlook import damage, outlook
 from engine.run.measure.recovery_reading import origin_of, reading_of
 from engine.run.measure.repair_steps import steps_of
@@ -31,6 +32,8 @@ def recovery(run: Run, present: Run | None = None) -> Recovery:
         more=origin.more,
         reading=reading,
         steps=steps_of(run) if has_steps else None,
+        misses=misses_of(run),
+        subscription_misses=subscription_misses_of(run),
     )
 
 

@@ -10,6 +10,7 @@ from backend.live.wire.controls import Until
 from engine.documents.field_types import if_set
 from engine.run.measure import outlook as outlooks
 from engine.run.measure.link_losses import LinkLosses
+from engine.run.measure.misses import FaultMisses
 from engine.run.measure.recovery_reading import RecoveryReading
 from engine.run.measure.repair_steps import RepairSteps
 
@@ -41,6 +42,10 @@ class Recovery(Outgoing):
     )
     steps: RepairSteps | None = if_set(
         "the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden"
+    )
+    misses: FaultMisses
+    subscription_misses: FaultMisses | None = if_set(
+        "the same for the latest episode, if a change of subscriptions has opened it"
     )
 
 

@@ -31,9 +31,11 @@ from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.measure.held import HeldPublications
+from engine.run.measure.misses import tally_of
 from engine.run.measure.report_types import ReportedCounts, ReportedStates
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import Publication, made_between, tally
+from engine.run.records.healing import affected
 from engine.run.records.untraced import why_untraced
 from engine.run.simulation.copies import idle_advice
 from engine.run.state import RunState
@@ -131,6 +133,18 @@ class Books:
             "after_end": after_end,
             "out_of_reach": {"pairs": out_of_reach.total(), **_by_name(out_of_reach)},
         }
+
+    def missed_while_healing(self, run: RunState) -> int | None:
+        """Count the deliveries that the run's last fault has cost, or return None if its recovery is not judged.
+
+        The accounting is final, so a delivery that is still kept counts too, as in the delivery ratio.
+        """
+        recovery, episodes = run.healing
+        if not recovery.is_judged(run.protocol):
+            return None
+        pairs = affected(episodes, run.protocol, self.publications)
+        total = tally_of(pairs, lambda p: self._pending.get(p.number, ()))
+        return total["missed"] + total["pending"]
 
     def state(self, p: Publication, v: int) -> DeliveryState:
         """Return the final state of a publication that subscriber v has not received."""

@@ -57,6 +57,7 @@ class HealingFigures(TypedDict):
     delivered: Annotated[
         int, Field(description="how many of these receivers got the publication, also later")
     ]
+    missed: Annotated[int, Field(description="how many of these receivers no copy can reach any more")]
 
 
 class OwnMetricFigure(TypedDict):

@@ -14,11 +14,11 @@ from engine.run.measure.figure_types import Figures, HealingFigures, OwnMetricFi
 from engine.run.measure.live_load import is_overloaded
 from engine.run.measure.live_reach import LiveStanding, have_other_starts, live_standings
 from engine.run.measure.metrics import Results
+from engine.run.measure.misses import concerned_by, tally_now
 from engine.run.measure.outlook import outlook
 from engine.run.measure.traffic_gap import traffic_gap
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import Publication, tally
-from engine.run.records.healing import affected, missed_of, since_fault
 from engine.run.state import RunState
 
 LATEST = 10
@@ -190,8 +190,8 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
         next_fault_s = episodes[k + 1].t if k + 1 < len(episodes) else inf
         t, is_judged = recovery.t, recovery.is_judged(run.protocol)
         healed_s = recovery.healed_s(run.protocol)
-        pairs = affected(since_fault(episodes[: k + 1], k), run.protocol, run.publications, next_fault_s)
-        expected = sum(len(subscribers) for _, subscribers in pairs)
+        pairs = concerned_by(run, k)
+        total = tally_now(run, pairs)
         cause = recovery.command if recovery.kind == "fault" else None
         yield {
             "t": t,
@@ -205,6 +205,7 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
             "final": next_fault_s < run.now or (is_judged and run.is_final(recovery)),
             "interrupted": is_judged and t in overlapped,
             "pending": sum((p.t, p.node) in pending for p, _ in pairs),
-            "expected": expected,
-            "delivered": expected - missed_of(pairs),
+            "expected": total["expected"],
+            "delivered": total["arrived"],
+            "missed": total["missed"],
         }

@@ -316,7 +316,7 @@ def _per_subscription(results: Results) -> float | None:
 
 
 def _missed_while_healing(results: Results) -> int | None:
-    return results.run.healing.missed(results.run.protocol, results.books.publications)
+    return results.books.missed_while_healing(results.run)
 
 
 def _memory(results: Results) -> Mapping[str, float | None]:

@@ -36,10 +36,6 @@ class Healing(NamedTuple):
     recovery: Recovery
     episodes: Sequence[Recovery]
 
-    def missed(self, spec: ProtocolSpec, published: Sequence[Publication]) -> int | None:
-        """Count the deliveries that the fault has cost, or return None if the recovery is not judged."""
-        return missed_of(affected(self.episodes, spec, published)) if self.recovery.is_judged(spec) else None
-
 
 def healing_of(episodes: Sequence[Recovery]) -> Healing:
     """Return the healing after these episodes of the start-up and the faults."""
@@ -100,11 +96,6 @@ def affected(
             waiting = {v for v in addressed if v not in p.delivered or p.delivered[v][0] > episode.t}
             found.setdefault(number, set()).update(waiting)
     return [(published[number - 1], subscribers) for number, subscribers in sorted(found.items())]
-
-
-def missed_of(pairs: Sequence[tuple[Publication, set[int]]]) -> int:
-    """Count the deliveries in a result of `affected` that have not taken place."""
-    return sum(len(subscribers - p.delivered.keys()) for p, subscribers in pairs)
 
 
 def _is_indirect(episode: Recovery, previous: Recovery) -> bool:

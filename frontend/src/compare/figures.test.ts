@@ -68,6 +68,7 @@ const FIGURES = {
       seconds: 38.1,
       expected: 0,
       delivered: 0,
+      missed: 0,
     },
     {
       t: 80,
@@ -80,6 +81,7 @@ const FIGURES = {
       seconds: 26.6,
       expected: 14,
       delivered: 12,
+      missed: 2,
     },
   ],
 } as unknown as Figures // without the fields that only repeat `metrics`
@@ -110,6 +112,7 @@ const flooding: ComparedFigures = {
       ...healing,
       seconds: 3.5,
       delivered: healing.expected,
+      missed: 0,
     })),
   },
 }

@@ -182,9 +182,6 @@ const after = (t: number, figures: Figures): HealingFigures | undefined =>
 const timeToHeal = (healing: HealingFigures | undefined): number | null =>
   healing?.healed === true ? healing.seconds : healing?.healed === false ? Infinity : null
 
-const missed = (healing: HealingFigures | undefined): number | null =>
-  healing ? healing.expected - healing.delivered : null
-
 /**
  * Returns whether a time to heal can be compared. An unfinished healing is final once it has taken longer than the
  * `shortest` time of another run.
@@ -239,9 +236,9 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         label: cause
           ? `Missed while healing after ${titleWithNouns(cause, name)}`
           : 'Missed during the start-up',
-        help: 'The expected deliveries that did not take place until the state was correct. A repair includes its outage.',
+        help: 'The deliveries that were missed until the state was correct, without those that may still arrive. A repair includes its outage.',
         state: (f) => (judged(f) && (!judged(f)?.final || judged(f)?.pending) ? 'pending' : 'final'),
-        value: (f) => missed(judged(f)),
+        value: (f) => judged(f)?.missed ?? null,
       },
       runs,
     ),

@@ -56,10 +56,8 @@
   const deliveries = $derived(deliveriesOf(of))
   const { bars, barWidth } = $derived(barsOf(deliveries.publications, from_s, span_s, plotWidth))
   const missed = $derived(deliveries.total.missed)
-  /** The axis of a healed network ends before now. */
-  const missedLater = $derived(missed - bars.reduce((sum, bar) => sum + bar.missed, 0))
   const noMiss = $derived(
-    !deliveries.isComplete ? 'no miss known' : deliveries.publications.length ? 'none missed' : 'none yet',
+    deliveries.total.expected || deliveries.publications.length ? 'none missed' : 'none yet',
   )
 </script>
 
@@ -121,14 +119,13 @@
             </div>
             <div role="cell" class="total misses" data-testid="misses">
               {#if missed}
-                <b>{deliveries.isComplete ? '' : '≥ '}{count(missed)}</b>
+                <b>{count(missed)}</b>
                 <span class={[!hasTimers && 'aloud']}>{missed > 1 ? 'deliveries' : 'delivery'}</span>
                 missed
-                {#if missedLater}
-                  <span class={['mute', !hasTimers && 'aloud']}>
-                    ({count(missedLater)} after the chart’s end)
-                  </span>
+                {#if deliveries.later}
+                  <span class={['mute', !hasTimers && 'aloud']}>({count(deliveries.later)} more later)</span>
                 {/if}
+              {:else if deliveries.later}<b>{count(deliveries.later)}</b> missed later
               {:else}{noMiss}{/if}
             </div>
           </div>

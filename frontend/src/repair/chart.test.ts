@@ -4,7 +4,7 @@ import type { TalliedPublication } from '../run/measures/deliveryRatio'
 import type { LayerStep, RepairSteps, RunState, StepPeriod } from '../wire/messages.gen'
 import { spanOf, ticksOf } from './axis'
 import { hasRepair } from './hasRepair'
-import { missesText } from './misses'
+import { missesText, periodOf } from './misses'
 import { earlierNote, stretchesOf } from './notes'
 import { barsOf, barText } from './publicationBars'
 import { leadingRow, periodsText, rowsOf, timerText } from './rows'
@@ -162,12 +162,28 @@ describe('the publications', () => {
     expect([barWidth, bars.reduce((sum, { missed }) => sum + missed, 0)]).toEqual([2, 4000])
   })
 
-  it('are summed up without claiming more than is known', () => {
-    const text = (p: TalliedPublication, isComplete = true): string =>
-      missesText({ publications: [p], total: p, lastMissed: p.missed ? p : null, isComplete }, 60)
-    expect(text(sent(1, 73, 3))).toBe('3 deliveries were missed, the last 13.0 s after the fault.')
-    expect(text(sent(1, 73, 3), false)).toBe('At least 3 deliveries were missed.')
-    expect(text(sent(1, 73, 0, 1))).toBe('No delivery was missed so far.')
-    expect(text(sent(1, 73), false)).toBe('')
+  const counted = (p: TalliedPublication, later = 0) => {
+    const [last, isEarlier] = [p.missed || later ? p : null, p.t < 60]
+    const earlier = isEarlier ? p : sent(0, 0)
+    return periodOf({ total: p, earlier, last_earlier: isEarlier ? last : null, later, last }, [])
+  }
+
+  it('begin with a bar at the fault for the misses of earlier publications', () => {
+    const { bars } = barsOf(counted(sent(7, 59.8, 1)).publications, 60, 20, 200)
+    expect(bars.map((bar) => [bar.x, bar.asked, barText(bar, 60, 'fault')])).toEqual([
+      [0, 7, 'Publications before the fault: 1 of 5 deliveries missed.'],
+    ])
   })
+
+  it.each([
+    [counted(sent(1, 73, 3)), '3 deliveries were missed, the last 13.0 s after the fault.'],
+    [counted(sent(1, 60, 1)), '1 delivery was missed, at the time of the fault.'],
+    [counted(sent(1, 59.8, 1)), '1 delivery was missed, published before the fault.'],
+    [counted(sent(1, 73, 3), 2), '3 deliveries were missed while healing, and 2 later.'],
+    [counted(sent(1, 73), 2), '2 deliveries were missed after the healing.'],
+    [counted(sent(1, 73, 0, 1)), 'No delivery was missed so far.'],
+    [periodOf(undefined, []), ''],
+  ])('are summed up with the count of the engine: %#', (deliveries, text) =>
+    expect(missesText(deliveries, 60)).toBe(text),
+  )
 })

@@ -1,10 +1,11 @@
 /** Lays out the publications of the chart as bars, and words them. */
-import type { TalliedPublication, Tally } from '../run/measures/deliveryRatio'
+import type { TalliedPublication } from '../run/measures/deliveryRatio'
 import { count, plural } from '../util/format'
 import { timeText } from '../util/timeText'
+import type { DeliveryTally } from '../wire/messages.gen'
 
 /** One publication, or several that are too close to be drawn apart. */
-export interface Bar extends Tally {
+export interface Bar extends DeliveryTally {
   /** The number of its first publication. */
   key: number
   /** The number of the publication that a click explains: the first that a subscriber missed, or else the first. */
@@ -31,7 +32,7 @@ export function barsOf(
   let pitch = Infinity
   for (const { number, t, ...tally } of publications) {
     if (t > from_s + span_s) break
-    const [x, last] = [((t - from_s) / span_s) * width, bars.at(-1)]
+    const [x, last] = [(Math.max(0, t - from_s) / span_s) * width, bars.at(-1)]
     if (!last || x - last.x >= CLOSEST) {
       if (last) pitch = Math.min(pitch, x - last.x)
       bars.push({ ...tally, key: number, asked: number, size: 1, from_s: t, to_s: t, x })
@@ -48,6 +49,8 @@ export function barsOf(
 /** Says when a bar's publications were sent, and what has become of them. */
 export function barText(bar: Bar, from_s: number, origin: string): string {
   const { size, expected, arrived, missed, pending } = bar
+  if (bar.from_s < from_s)
+    return `Publications ${bar.to_s < from_s ? 'before' : 'around'} the ${origin}: ${count(missed)} of ${plural(expected, 'delivery', 'deliveries')} missed.`
   const [first, last] = [timeText(bar.from_s - from_s), timeText(bar.to_s - from_s)]
   const what = size > 1 ? `${count(size)} publications,` : 'Publication'
   const when = `${what} ${first === last ? first : `${first} to ${last}`} after the ${origin}`

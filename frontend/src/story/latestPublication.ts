@@ -1,4 +1,5 @@
 /** Words the third place of the story after a fault: the latest publication, and the deliveries missed since the fault. */
+import { missesText } from '../repair/misses'
 import { isWrong } from '../run/measures/headline'
 import { missedBy } from '../run/measures/misses'
 import { outcomeOf, soFar } from '../run/measures/outcome'
@@ -37,27 +38,24 @@ function outcomeTitle(p: Publication, it: string): Pick<Status, 'glyph' | 'lead'
 }
 
 /** Counts the deliveries that were missed since the fault, and says when the last was missed. `briefly` omits the count. */
-function missesText(
+function missesSoFar(
   { facts }: Scene,
   { deliveries, steps }: Repair,
-  { moment: origin }: Fault,
+  { moment }: Fault,
   briefly: boolean,
 ): string {
-  const { total, lastMissed, isComplete, publications } = deliveries
+  const { total, lastMissed, publications } = deliveries
   const at = faultTime(facts, steps)
   if (!lastMissed)
-    return isComplete && total.expected > 0 && publications.length > 1
-      ? `No delivery has been missed${at ? ` since ${origin ?? 'the fault'}` : ''}.`
+    return total.expected > 0 && publications.length > 1
+      ? `No delivery has been missed${at ? ` since ${moment ?? 'the fault'}` : ''}.`
       : ''
+  // The count lacks the earlier misses of a storm, so it would understate the damage.
+  if (!(briefly || moment) || lastMissed.t < at) return missesText(deliveries, at, false, moment)
   const when = at
-    ? `${timeText(lastMissed.t - at)} after ${origin ?? 'the fault'}`
+    ? `${timeText(lastMissed.t - at)} after ${moment ?? 'the fault'}`
     : agoText(facts.summary.t - lastMissed.t)
-  const moment = when.startsWith('0.0 s') ? `at the time of ${origin ?? 'the fault'}` : when
-  // The count lacks the misses during a storm or a burst, so it would understate their damage.
-  if (briefly || origin || !isComplete) return `The last miss was ${moment}.`
-  return total.missed > 1
-    ? `${count(total.missed)} deliveries were missed, the last ${moment}.`
-    : `1 delivery was missed, ${moment}.`
+  return `The last miss was ${when.startsWith('0.0 s') ? `at the time of ${moment ?? 'the fault'}` : when}.`
 }
 
 /** Words what decided a subscriber's miss. The server's own sentence would mostly repeat the fault of the headline. */
@@ -104,17 +102,17 @@ export function publicationOf(
       : joined(
           missed.length <= MOST_NAMED && `${who} ${andList(missed.map(name))} missed it.`,
           repair.deliveries.total.missed > missed.length &&
-            `${repair.deliveries.isComplete ? '' : 'At least '}${count(repair.deliveries.total.missed)} deliveries have been missed ${fault.moment ? `since ${fault.moment}` : 'so far'}.`,
+            `${count(repair.deliveries.total.missed)} deliveries have been missed so far.`,
         )
   const away = countOf(p, UNREACHABLE)
   const text = joined(
     isOld && `It was published before ${fault.moment ?? 'the fault'}.`,
     // Beside a healed network, the miss would otherwise seem to be new.
-    missed.length > 0 && !isOld && !isWrong(facts) && missesText(scene, repair, fault, true),
+    missed.length > 0 && !isOld && !isWrong(facts) && missesSoFar(scene, repair, fault, true),
     missed.length > 0 && ofMiss,
     isDespite && 'It arrived although nodes are still wrong.',
     away > 0 && `${plural(away, 'subscriber was', 'subscribers were')} out of reach.`,
-    !missed.length && missesText(scene, repair, fault, isDespite),
+    !missed.length && missesSoFar(scene, repair, fault, isDespite),
     p.duplicates > 0 &&
       `${soFar(`It has caused ${plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')}`, p.final)}.`,
   )

@@ -1,6 +1,6 @@
 /** Declares the input of the story line (`Scene`) and its output (`Story`). */
 import type { Comparing } from '../compare/firstDifference.svelte'
-import type { PeriodDeliveries } from '../run/measures/deliveryRatio'
+import type { PeriodDeliveries } from '../repair/misses'
 import type { Facts, Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
 import type { LayerStep, Protocol, Publication, RepairSteps, RunState, Why } from '../wire/messages.gen'

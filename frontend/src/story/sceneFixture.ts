@@ -1,5 +1,7 @@
 /** Builds scenes for tests from what the server sends, and checks the grammar of the story's sentences. */
 import { hasRepair } from '../repair/hasRepair'
+import { periodOf } from '../repair/misses'
+import { deliveriesFrom } from '../repair/missesFixture'
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, topicOf, type Facts } from '../run/measures/headline'
@@ -66,10 +68,8 @@ export function stepsOf({ counted_from_s, correct_since_s, final, phase }: Readi
 }
 
 export function repairOf(steps: RepairSteps | null, publications: readonly Publication[]): Repair {
-  const ratio = new DeliveryRatio()
-  for (const p of publications) ratio.note(p)
   const phrases = [{ layer: 'neighbourhood', phrase: 'Update the neighbours', timers: [] }]
-  return { steps, phrases, wrong: [], deliveries: ratio.between(steps?.from_s ?? 0, Infinity), loss: 0 }
+  return { steps, phrases, wrong: [], deliveries: deliveriesFrom(publications, steps?.from_s ?? 0), loss: 0 }
 }
 
 export interface Recorded {
@@ -109,6 +109,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   const layer = steps?.current ?? null
   const repair = {
     ...repairOf(steps, publications),
+    deliveries: periodOf(moment.state.recovery?.misses, shownRatio.between(steps?.from_s ?? 0, t)),
     phrases: summary.layers.map(({ name, title }) => ({ layer: name, phrase: title, timers: [] })),
     wrong: ids.filter((id) => layer !== null && has(id, FLAG.alive) && has(id, FLAG.wrong(layer))),
   }

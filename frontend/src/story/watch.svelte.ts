@@ -2,9 +2,9 @@
 import { untrack } from 'svelte'
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { hasRepair } from '../repair/hasRepair'
+import { deliveriesOf } from '../repair/misses'
 import { hasFlag, FLAG, nodeCount } from '../run/model'
 import { run, type Run } from '../run/run.svelte'
-import type { Facts } from '../run/measures/headline'
 import { session } from '../run/session.svelte'
 import { countOf } from '../run/subscribers'
 import { comparison } from '../state/comparison.svelte'
@@ -13,7 +13,6 @@ import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
-import { faultTime } from './faultHeadline'
 import { routeNews } from './routeNews.svelte'
 import type { Repair, Scene, Story } from './scene'
 import { tell } from './tell'
@@ -80,7 +79,7 @@ const stepsOf = ({ state, layerSteps }: Run): Pick<Repair, 'steps' | 'phrases'> 
 })
 
 /** Returns what is known of the repair at the moment shown. */
-function repairOf(facts: Facts): Repair {
+function repairOf(): Repair {
   const { steps, phrases } = stepsOf(run)
   const layer = steps?.current ?? null
   const isWrong = (v: number): boolean =>
@@ -90,7 +89,7 @@ function repairOf(facts: Facts): Repair {
     steps,
     phrases,
     wrong: run.world.ids.filter((_, v) => isWrong(v)),
-    deliveries: run.measures.shownRatio.between(faultTime(facts, steps), Infinity),
+    deliveries: deliveriesOf(run),
     loss: losses && !losses.links.length ? losses.everywhere : 0,
   }
 }
@@ -132,7 +131,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       failed: nodeCount(world) - summary.alive,
       hasFailed: (id) => run.indexOf(id) >= 0 && !has(id, FLAG.alive),
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
-      repair: comparison.runs.some(hasRepair) ? repairOf(facts) : null,
+      repair: comparison.runs.some(hasRepair) ? repairOf() : null,
       newTreeLinks: newTreeLinks(),
       offer: offer && { node: world.ids[offer.node] ?? '', publish: offer.publish },
       spreadText: sketches.floodOf(run)?.textOf,

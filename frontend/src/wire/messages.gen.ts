@@ -541,6 +541,15 @@ export interface DeliveryLine {
   publication: string;
 }
 
+/** Expected deliveries by their state. */
+export interface DeliveryTally {
+  expected: number;
+  arrived: number;
+  missed: number;
+  /** on their way, or kept */
+  pending: number;
+}
+
 /** A small scenario that shows one property of a protocol, with a text that says what to look for. */
 export interface Demo {
   look_for: string;
@@ -772,6 +781,20 @@ export interface FailingRun {
   search: string | null;
   /** what to change, or what to declare if the run is outside the protocol's assumptions */
   advice: string;
+}
+
+/** The deliveries that the latest fault has cost so far, or else the start-up. */
+export interface FaultMisses {
+  /** in flight at the fault, in the outage that it ends, and until all layers recovered */
+  total: DeliveryTally;
+  /** the part of `total` that was published before the fault */
+  earlier: DeliveryTally;
+  /** the latest miss in `earlier` */
+  last_earlier: MissedPublication | null;
+  /** the misses of later publications, which are not in `total` */
+  later: number;
+  /** the latest miss in `total` or `later` */
+  last: MissedPublication | null;
 }
 
 /** A field of a message. */
@@ -1036,6 +1059,8 @@ export interface HealingFigures {
   expected: number;
   /** how many of these receivers got the publication, also later */
   delivered: number;
+  /** how many of these receivers no copy can reach any more */
+  missed: number;
 }
 
 /** The server is up. */
@@ -1564,6 +1589,12 @@ export interface Migration {
   stored: StoredSent[];
   /** how many of these publications the subscriber has */
   arrived: number;
+}
+
+/** A publication that a subscriber has missed. A miss is dated by the time of its publication. */
+export interface MissedPublication {
+  number: number;
+  t: number;
 }
 
 /** What is wrong at a line of the edited file, and what to do. */
@@ -2299,6 +2330,9 @@ export interface Recovery {
   reading: RecoveryReading | null;
   /** the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden */
   steps?: RepairSteps | null;
+  misses: FaultMisses;
+  /** the same for the latest episode, if a change of subscriptions has opened it */
+  subscription_misses?: FaultMisses | null;
 }
 
 /** The state of the latest recovery, with the times of its episode in the report. */

@@ -102,6 +102,8 @@ export const SHAPES = {
 
   DeliveryLine: {"t": "number", "node": "number", "kind": {"is": ["delivery"]}, "publication": "string"},
 
+  DeliveryTally: {"expected": "number", "arrived": "number", "missed": "number", "pending": "number"},
+
   Demo: {"look_for": "string", "from_s": "number", "scenario": {"map": "unknown"}},
 
   Demos: {"show": {"any": ["Demo", "null"]}, "break_it": {"any": ["Demo", "null"]}, "promises": {"list": "PromiseCase"}, "settle_s": "number", "subscribe_s": {"any": ["number", "null"]}, "stores": "number", "assumptions": {"list": "AssumptionCase"}, "searches": {"list": "PassedSearch"}},
@@ -140,6 +142,8 @@ export const SHAPES = {
 
   FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string", "search": {"any": ["string", "null"]}, "advice": "string"},
 
+  FaultMisses: {"total": "DeliveryTally", "earlier": "DeliveryTally", "last_earlier": {"any": ["MissedPublication", "null"]}, "later": "number", "last": {"any": ["MissedPublication", "null"]}},
+
   FieldValue: {"name": "string", "value": "string"},
 
   Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "own_start_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "metric_standings": {"any": ["undefined", {"any": [{"map": "Standing"}, "null"]}]}, "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "incomparable": {"any": ["undefined", {"any": [{"map": "Incomparable"}, "null"]}]}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
@@ -172,7 +176,7 @@ export const SHAPES = {
 
   Goal: {"name": "string", "title": "string", "state": {"is": ["passed", "failed", "not checked"]}, "sentence": "string", "failure": {"any": ["FailingRun", "null"]}},
 
-  HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "interrupted": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
+  HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "interrupted": "boolean", "pending": "number", "expected": "number", "delivered": "number", "missed": "number"},
 
   Health: {"ok": {"is": [true]}, "version": "string", "sessions": "number", "viewers": "number", "uptime_s": "number", "lan_url": {"any": ["string", "null"]}, "page_file": "boolean", "docs": "boolean"},
 
@@ -257,6 +261,8 @@ export const SHAPES = {
   MetricMoment: {"t": "number", "over_s": {"any": ["number", "null"]}, "from_s": {"any": ["number", "null"]}, "to_s": {"any": ["number", "null"]}, "healed": {"any": ["boolean", "null"]}, "fault": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "cause": "string", "detail": "string", "publication": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
   Migration: {"t": "number", "node": "number", "parent": "number", "message": "string", "sent": "number", "route": {"list": {"list": "number"}}, "turned": {"list": "TurnedHop"}, "stored": {"list": "StoredSent"}, "arrived": "number"},
+
+  MissedPublication: {"number": "number", "t": "number"},
 
   Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string", "begins_with_name": "boolean"},
 
@@ -370,7 +376,7 @@ export const SHAPES = {
 
   ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
 
-  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}},
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
 
   RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number"},
 

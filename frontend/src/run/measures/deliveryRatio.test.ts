@@ -151,41 +151,14 @@ describe('the delivery ratio at a past moment', () => {
   })
 })
 
-describe('the deliveries of a period', () => {
-  const both = ['a', 'b']
-
-  it('are counted for each publication and in total, with the last miss', () => {
-    const r = new DeliveryRatio()
-    expect(r.between(0, 9)).toMatchObject({ publications: [], lastMissed: null, isComplete: true })
-    r.note(publication(1, 9, both, []))
-    r.note(publication(2, 10, both, ['a', 'unexpected']))
-    r.note(publication(3, 12, both, [], ['a'], ['b']))
-    r.note(publication(4, 15, both, []))
-    const missed = { number: 2, t: 10, expected: 2, arrived: 1, missed: 1, pending: 0 }
-    expect(r.between(10, 12)).toEqual({
-      publications: [missed, { number: 3, t: 12, expected: 2, arrived: 0, missed: 0, pending: 2 }],
-      total: { expected: 4, arrived: 1, missed: 1, pending: 2 },
-      lastMissed: missed,
-      isComplete: true,
-    })
-  })
-
-  it('are incomplete if the server’s history begins within the period', () => {
-    const r = new DeliveryRatio()
-    r.restart({ first: 7, t: [5, 6], expected: [1, 1], reached: [1, 0], on_its_way: [0, 0], kept: [0, 0] })
-    expect([4, 5, 5.5].map((from) => r.between(from, 9).isComplete)).toEqual([false, false, true])
-    expect(r.between(4, 9).total).toEqual({ expected: 2, arrived: 1, missed: 1, pending: 0 })
-  })
-
-  it('are incomplete until the publications that a slow connection has skipped arrive', () => {
-    const r = new DeliveryRatio()
-    const note = (number: number): void => r.note(publication(number, 10 * number, both, []))
-    for (const number of [1, 4]) note(number)
-    expect(r.between(0, 50)).toMatchObject({ total: { missed: 4 }, isComplete: false })
-    expect([r.between(0, 25).isComplete, r.between(41, 50).isComplete]).toEqual([false, true])
-    note(3)
-    expect([r.between(0, 50).isComplete, r.between(31, 50).isComplete]).toEqual([false, true])
-    note(2)
-    expect(r.between(15, 25)).toMatchObject({ publications: [{ number: 2, t: 20 }], isComplete: true })
-  })
+it('lists the known publications of a period', () => {
+  const [r, both] = [new DeliveryRatio(), ['a', 'b']]
+  r.note(publication(1, 9, both, []))
+  r.note(publication(2, 10, both, ['a', 'unexpected']))
+  r.note(publication(4, 12, both, [], ['a'], ['b']))
+  r.note(publication(5, 15, both, []))
+  expect(r.between(10, 12)).toEqual([
+    { number: 2, t: 10, expected: 2, arrived: 1, missed: 1, pending: 0 },
+    { number: 4, t: 12, expected: 2, arrived: 0, missed: 0, pending: 2 },
+  ])
 })

@@ -5,7 +5,7 @@
  * deliveries are in transit or kept, and whatever shows the ratio also says so.
  */
 import { count } from '../../util/format'
-import type { Publication, Reached } from '../../wire/messages.gen'
+import type { Publication, Reached, DeliveryTally } from '../../wire/messages.gen'
 import type { Deliveries } from '../subscribers'
 import { outcomeOf, type Outcome } from './outcome'
 
@@ -37,29 +37,9 @@ export function deliveredShare(counts: DeliveryCounts): { value: string; unit: s
 export const awaitedText = ({ onItsWay, kept }: DeliveryCounts): string =>
   (onItsWay ? `, ${count(onItsWay)} on the way` : '') + (kept ? `, ${count(kept)} kept` : '')
 
-/** The expected deliveries of one or more publications. Pending deliveries are in transit or kept. */
-export interface Tally {
-  expected: number
-  arrived: number
-  missed: number
-  pending: number
-}
-
-export interface TalliedPublication extends Tally {
+export interface TalliedPublication extends DeliveryTally {
   number: number
   t: number
-}
-
-/** What has become of the publications of a period. */
-export interface PeriodDeliveries {
-  /** The known publications, oldest first. */
-  publications: TalliedPublication[]
-  /** The sums over the known publications. They are lower bounds unless `isComplete`. */
-  total: Tally
-  /** The latest known publication that a subscriber has missed. A miss is dated by the time of its publication. */
-  lastMissed: TalliedPublication | null
-  /** False if the period may have publications that this browser has never received, or has dropped. */
-  isComplete: boolean
 }
 
 export class DeliveryRatio {
@@ -134,29 +114,14 @@ export class DeliveryRatio {
     return { t: this.t, expected: final.map((o) => o.expected), reached: final.map((o) => o.arrived) }
   }
 
-  /** Returns what has become of the publications from time `from` to time `to`, both included. */
-  between(from: number, to: number): PeriodDeliveries {
-    const { t, outcomes, first } = this
-    const total: Tally = { expected: 0, arrived: 0, missed: 0, pending: 0 }
-    const publications: TalliedPublication[] = []
-    const begin = t.findLastIndex((time) => time < from) + 1
-    let isComplete = begin > 0 || first === 1 || !t.length
-    for (let i = begin; i < t.length; i++) {
-      const [time, outcome] = [t[i]!, outcomes[i]!]
-      // An unknown publication has the time of its known successor, so it may belong to the period even if that is later.
-      if (outcome === EMPTY) isComplete = false
-      if (time > to) break
-      if (outcome === EMPTY) continue
-      const { expected, arrived, missed } = outcome
-      const pending = outcome.onItsWay + outcome.kept
-      publications.push({ number: first + i, t: time, expected, arrived, missed, pending })
-      total.expected += expected
-      total.arrived += arrived
-      total.missed += missed
-      total.pending += pending
-    }
-    const lastMissed = publications.findLast(({ missed }) => missed > 0) ?? null
-    return { publications, total, lastMissed, isComplete }
+  /** Returns the known publications from time `from` to time `to`, both included, oldest first. */
+  between(from: number, to: number): TalliedPublication[] {
+    return this.t.flatMap((t, i) => {
+      const outcome = this.outcomes[i]!
+      if (t < from || t > to || outcome === EMPTY) return []
+      const { expected, arrived, missed, onItsWay, kept } = outcome
+      return { number: this.first + i, t, expected, arrived, missed, pending: onItsWay + kept }
+    })
   }
 
   /** Returns the times of all publications, and how many subscribers missed each. */

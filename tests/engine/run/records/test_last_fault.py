@@ -43,7 +43,7 @@ def test_a_loss_that_is_too_short_to_make_a_variable_wrong_has_misses(faults):
     run = play(flood(*faults))
     assert measured(run)[1] == 2
     last = figures(run)["healings"][-1]
-    assert (last["t"], last["expected"] - last["delivered"]) == (12, 2)
+    assert (last["t"], last["missed"]) == (12, 2)
 
 
 RING = {"kind": "ring", "n": 6}
