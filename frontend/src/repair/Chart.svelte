@@ -64,6 +64,8 @@
 <div
   class={['chart', hasTimers && 'wide', hasPhrases && 'phrases']}
   data-testid="repair"
+  data-saved="repair"
+  data-session={of.session}
   bind:this={chart}
   bind:clientWidth={width}
 >

@@ -2,15 +2,26 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { shownMaps } from '../state/picture.svelte'
+  import { hasRepair } from '../repair/hasRepair'
+  import RepairChart from '../repair/RepairChart.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { CLIP_S, clip } from './clip.svelte'
+  import { chartElement } from './elements'
   import { asPng, asSvg } from './picture'
   import { save } from '../state/files'
 
   let { title }: { title: string } = $props()
   const type = clip.type()
+  /** A small window keeps the chart in a panel, so the picture needs a copy that is laid out. */
+  const uncharted = comparison.runs.filter((one) => !chartElement(one.session))
+  const width = Math.max(0, ...[...shownMaps.keys()].map(({ size }) => size.width - 40))
 </script>
 
 {#if shownMaps.size === 0}<p class="help">Go back to the map first.</p>{/if}
+{#each uncharted.filter((one) => hasRepair(one) && !ui.parts && ui.why === null) as one (one)}
+  <div class="unseen" style:width="{width}px" inert><RepairChart of={one} among={comparison.runs} /></div>
+{/each}
 <div class="buttons">
   <button
     class="outline"
@@ -34,8 +45,8 @@
   <progress max={CLIP_S} value={CLIP_S - clip.left} aria-label="Recording"></progress>
 {/if}
 <p class="help">
-  The map as you see it now, with its legend, and with the air view if that is open. Its title is your
-  question, or else the story line.
+  The map as you see it now, with its legend, the chart of a repair, and the air view if that is open. Its
+  title is your question, or else the story line.
   {#if type === null}
     This browser cannot record a clip. Firefox, Chrome, Edge and Safari can, in a recent version.
   {:else if clip.left === null}
@@ -46,6 +57,12 @@
 <style>
   .buttons {
     gap: 6px;
+  }
+  .unseen {
+    position: fixed;
+    top: 0;
+    left: 0;
+    visibility: hidden;
   }
   .clip {
     min-width: 112px;

@@ -1,6 +1,6 @@
 /**
  * Paints the box of an element from its computed style: its opacity, its background colour, stripes, a horizontal gradient,
- * borders with one radius, its outline, and a polygon as its `clip-path`.
+ * borders with one radius, an inset shadow as a border, its outline, and a polygon as its `clip-path`.
  */
 import { range } from '../util/lists'
 
@@ -62,7 +62,10 @@ export function boxPainter(box: Rect, style: CSSStyleDeclaration): Painter {
     )
     return { width: kind === 'none' ? 0 : px(size!), color: plainColor(color!), kind: kind! }
   }
-  const [top, left, outline] = [lineOf('border-top'), lineOf('border-left'), lineOf('outline')]
+  const [, ink, spread] = /^(.*\)) 0px 0px 0px (\S+) inset$/.exec(style.boxShadow) ?? []
+  const inset = ink && spread ? { width: px(spread), color: plainColor(ink), kind: 'solid' } : undefined
+  const [top, left] = [inset ?? lineOf('border-top'), inset ?? lineOf('border-left')]
+  const outline = lineOf('outline')
   const isFramed = top.width > 0 && left.width > 0
 
   return (ctx) => {

@@ -1,5 +1,5 @@
 /**
- * Copies elements of the page into a saved picture, so that the air view and the scale of a tint have only one drawing.
+ * Copies elements of the page into a saved picture, so that the air view and the chart of a repair have only one drawing.
  *
  * The browser lays out a hidden clone at its full height, without controls and without the elements that have the
  * attribute `data-unsaved`. Each box and each line of text then becomes a shape. An SVG's `foreignObject` would be less
@@ -11,8 +11,10 @@ import { theme } from '../util/theme.svelte'
 import { column, row, space, type Block } from './blocks'
 import { boxPainter, plainColor, type Painter, type Rect } from './boxes'
 
-/** Controls, icons, and what only screen readers get. */
-const LEFT_OUT = '[data-unsaved], button, svg[viewBox], .aloud'
+/** What is never saved, such as the texts for screen readers. */
+const UNSAVED = '[data-unsaved], [role=tooltip], .aloud'
+/** Only the chart of a repair keeps these, because its bars and timers are buttons, and its icons mark the correct steps. */
+const CONTROLS = 'button, svg[viewBox]'
 
 /** Returns the lines into which the browser has broken a text. */
 function linesOf(node: Text): { text: string; rect: DOMRect }[] {
@@ -55,18 +57,25 @@ function textPainter(text: string, at: Rect, element: Element, style: CSSStyleDe
   }
 }
 
-function pathPainter(d: string, at: Rect, { stroke }: CSSStyleDeclaration): Painter {
+function pathPainter(element: SVGPathElement, origin: DOMRect, style: CSSStyleDeclaration): Painter {
+  const outline = path(element.getAttribute('d') ?? '')
+  const { a: scale, e: x, f: y } = element.getScreenCTM()!
+  const { fill, stroke, strokeWidth } = style
   return (ctx) => {
-    ctx.translate(at.x, at.y)
+    ctx.translate(x - origin.x, y - origin.y)
+    ctx.scale(scale, scale)
+    ctx.fillStyle = plainColor(fill)
     ctx.strokeStyle = plainColor(stroke)
-    ctx.lineWidth = 1
-    ctx.stroke(path(d))
+    ctx.lineWidth = parseFloat(strokeWidth)
+    if (fill !== 'none') ctx.fill(outline)
+    if (stroke !== 'none') ctx.stroke(outline)
   }
 }
 
 /** Reads the boxes and texts of an element that is laid out. */
 function blockOf(root: HTMLElement): Block {
-  const { x, y, width, height } = root.getBoundingClientRect()
+  const origin = root.getBoundingClientRect()
+  const { x, y, width, height } = origin
   const within = (r: DOMRect): Rect => ({ x: r.x - x, y: r.y - y, width: r.width, height: r.height })
   const shapes: { z: number; paint: Painter }[] = []
   function read(element: Element, outerZ: number): void {
@@ -75,11 +84,7 @@ function blockOf(root: HTMLElement): Block {
     const z = style.zIndex === 'auto' ? outerZ : Number(style.zIndex)
     const paint =
       element instanceof SVGPathElement
-        ? pathPainter(
-            element.getAttribute('d') ?? '',
-            within(element.ownerSVGElement!.getBoundingClientRect()),
-            style,
-          )
+        ? pathPainter(element, origin, style)
         : boxPainter(within(element.getBoundingClientRect()), style)
     shapes.push({ z, paint })
     for (const child of element.childNodes)
@@ -113,7 +118,8 @@ function copyOf(element: HTMLElement): Block {
   if (known?.key === key) return known.block
   const clone = element.cloneNode(true) as HTMLElement
   clone.querySelectorAll('select').forEach((select, k) => select.replaceWith(`\u00a0${choices[k]}`))
-  clone.querySelectorAll(LEFT_OUT).forEach((part) => part.remove())
+  const leftOut = element.dataset.saved === 'repair' ? UNSAVED : `${UNSAVED}, ${CONTROLS}`
+  clone.querySelectorAll(leftOut).forEach((part) => part.remove())
   // One more pixel makes up for the rounding of the width, which could break a line.
   clone.style.cssText += `;position:fixed;top:0;left:0;box-sizing:border-box;width:${element.clientWidth + 1}px;
     height:auto;min-height:0;margin:0;overflow:visible;visibility:hidden`
@@ -125,6 +131,17 @@ function copyOf(element: HTMLElement): Block {
   } finally {
     clone.remove()
   }
+}
+
+/** Returns the displayed chart of a run's repair, which the attribute `data-session` identifies. */
+export const chartElement = (session: string): HTMLElement | undefined =>
+  [...document.querySelectorAll<HTMLElement>('[data-saved=repair]')].find(
+    ({ dataset, clientWidth }) => dataset.session === session && clientWidth,
+  )
+
+export function savedChart(session: string): Block {
+  const element = chartElement(session)
+  return element ? copyOf(element) : space(0, 0)
 }
 
 /** Returns the displayed elements with this value of `data-saved` one below the other, indented as on the page. */

@@ -17,7 +17,7 @@ import { clock, plural } from '../util/format'
 import { sortBy } from '../util/lists'
 import { theme } from '../util/theme.svelte'
 import type { Block, Measure } from './blocks'
-import { savedElements } from './elements'
+import { savedChart, savedElements } from './elements'
 import { listingsOf, receiversOf } from './receivers'
 import { sheetOf, type Bands, type Panel } from './sheet'
 
@@ -50,12 +50,13 @@ function panelOf(map: Block, shown: Run, { publication, receivers }: Caption): P
   const listings = sketched
     ? [listingsOf(sketched, name, sourceOf())]
     : publications.map((p) => listingsOf(receiversOf(p), name))
-  if (shownMaps.size < 2) return { map, listings }
+  const chart = savedChart(shown.session)
+  if (shownMaps.size < 2) return { map, chart, listings }
   const { runs } = comparison
   const protocols = runs.map(({ protocol }) => protocol?.name ?? '')
   const color = protocolColors(protocols, theme.name)[runs.indexOf(shown)] ?? ''
   const text = captionFrom(shown)?.text ?? ''
-  return { map, listings, heading: { title: comparison.titleOf(shown), color, text } }
+  return { map, chart, listings, heading: { title: comparison.titleOf(shown), color, text } }
 }
 
 /** Returns the picture of this moment. A `question` that the user has typed replaces the story line. */

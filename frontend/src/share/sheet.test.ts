@@ -33,6 +33,7 @@ function contentsOf(runs: number, width: number, more: Partial<Contents> = {}): 
     facts: 'Managed flooding · 200 nodes · 00:34.0 · Ringcast',
     panels: range(runs).map((k) => ({
       map: area(width, 300),
+      chart: k === 1 ? space(0, 0) : area(500, 124),
       heading:
         runs > 1 ? { title: 'Managed flooding '.repeat(k + 1), color: 'red', text: '9 sent' } : undefined,
       listings: [[listing, listing]],

@@ -1,15 +1,17 @@
-/** Arranges a saved picture: the title, the maps with the air view beside them, and the legend. It reads no state. */
+/** Arranges a saved picture: the title, the charts and maps with the air view beside them, and the legend. It reads no state. */
 import { iconOf, type LegendEntry } from '../canvas/glyphs'
 import { paintIcon } from '../canvas/paint'
 import type { Theme } from '../canvas/theme'
 import { sumBy } from '../util/lists'
-import { backed, column, most, padded, paragraph, row, space, wrapped } from './blocks'
+import { backed, column, fitted, most, padded, paragraph, row, space, wrapped } from './blocks'
 import type { Block, Measure, Span } from './blocks'
 import type { Listing } from './receivers'
 
 /** The pictures of one run. */
 export interface Panel {
   map: Block
+  /** The chart of its repair, which has no height before a fault. */
+  chart: Block
   /** Only compared runs have a heading. */
   heading?: { title: string; color: string; text: string } | undefined
   /** For each publication, who published and who got it. */
@@ -77,9 +79,11 @@ export function sheetOf(
     return padded(column(spans.map((one) => written([one], roomOf(panel)))), MARGIN, 8)
   })
   const headingPx = Math.max(0, ...headings.map(({ size }) => size.height))
+  const charts = panels.map((panel) => padded(narrowed(panel.chart, roomOf(panel), color.paper), MARGIN, 8))
   const runs = panels.map((panel, k) =>
     column([
       row([headings[k]!, space(0, headingPx)]),
+      row([charts[k]!, space(0, most(charts, 'height'))]),
       clipped(panel.map),
       padded(column(isCompared ? listed(panel, roomOf(panel)) : []), MARGIN, 8),
     ]),
@@ -127,6 +131,12 @@ export function sheetOf(
     head: head.size.height,
     foot: foot.size.height,
   }
+}
+
+/** Shrinks a block that is wider than `room`. */
+function narrowed(block: Block, room: number, color: string): Block {
+  const { width, height } = block.size
+  return width > room ? fitted(block, { width: room, height: (height * room) / width }, color) : block
 }
 
 /** Keeps a map from painting beyond its edges. */
