@@ -10,16 +10,12 @@ import {
   drawer,
   expect,
   menuItem,
-  node as nodeView,
   openSession,
   rested,
   showDetails,
-  speed,
   until,
   watcherOf,
 } from './page.ts'
-import { runCommand } from './palette.ts'
-import { openExampleFile } from './pictures.ts'
 import { pause, play, timeButton } from './time.ts'
 
 /** Node 0 publishes to node 2, and a hop takes half a second. */
@@ -43,29 +39,14 @@ const RING = {
 
 const items = (page: Page): Locator => card(page).getByRole('menuitem')
 
-/** Expects the card inside this picture, near a symbol of the node and not on any node. */
-async function expectBeside(page: Page, picture: string, id: string): Promise<void> {
-  const look = (): Promise<object> =>
-    card(page).evaluate(
-      (element, [name, node]) => {
-        const box = element.getBoundingClientRect()
-        const pane = document.querySelector(`[data-picture=${name}]`)!.getBoundingClientRect()
-        const gaps = window.ringcast
-          .drawnNodes()
-          .filter((one) => one.picture === name && one.id === node)
-          .map(({ x, y, r }) => Math.max(box.left - x, x - box.right, box.top - y, y - box.bottom) - r)
-        return {
-          isInside:
-            box.left >= pane.left &&
-            box.right <= pane.right &&
-            box.top >= pane.top &&
-            box.bottom <= pane.bottom,
-          isBeside: gaps.some((gap) => gap > 0 && gap < 40),
-        }
-      },
-      [picture, id],
-    )
-  await expect.poll(look).toEqual({ isInside: true, isBeside: true })
+/** Expects the card above the map, and no wider than the map. */
+async function expectInHeading(page: Page): Promise<void> {
+  const [box, map] = [
+    await card(page).boundingBox(),
+    await page.locator('[data-picture=network]').boundingBox(),
+  ]
+  expect(box!.y + box!.height).toBeLessThanOrEqual(map!.y)
+  expect(box!.x + box!.width).toBeLessThanOrEqual(map!.x + map!.width)
 }
 
 /** Steps the paused run forward by this many seconds, and waits until each second is drawn. */
@@ -93,7 +74,7 @@ async function clickMessage(page: Page, from: string, to: string, above = 0): Pr
   await page.mouse.click(x, y - above)
 }
 
-test('a card opens beside what was clicked, and Details opens the drawer @slow @covers:views', async ({
+test('a card opens in the heading of the map, and Details opens the drawer @slow @covers:views', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -101,7 +82,7 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow @
   await openSession(page, RING)
   await runTo(page, 14)
 
-  await test.step('the card opens in the picture that was clicked, and stays there after a zoom', async () => {
+  await test.step('the card has the same place after a click in either picture', async () => {
     await rested(page)
     const seat = await page.evaluate(() =>
       window.ringcast.drawnNodes().find(({ picture, id }) => picture === 'overlay' && id === '2'),
@@ -110,13 +91,10 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow @
     await expect(card(page)).toContainText(
       /Node 2\s+positions? \d.*It subscribes to c, and has 2 neighbours\./s,
     )
-    await expectBeside(page, 'overlay', '2')
+    await expectInHeading(page)
     await clickNode(page, '1')
     await expect(items(page)).toHaveText(['Switch off', 'Details', 'Publish', 'Subscribe'])
-    await expectBeside(page, 'network', '1')
-    await runCommand(page, 'Zoom out')
-    await rested(page)
-    await expectBeside(page, 'network', '1')
+    await expectInHeading(page)
     await checkInBothThemes(page, 'the card of a node')
   })
 
@@ -125,17 +103,20 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow @
     await expect(page.getByRole('alert').getByText('There is nothing to undo.')).toBeVisible()
   })
 
-  await test.step('a double click cuts the link once, and the button stays under the pointer', async () => {
+  await test.step('a double click cuts the link once, although the story of the fault moves the card', async () => {
     await clickBetween(page, ['0', '1'])
     await expect(items(page)).toHaveText(['Cut', 'Details', 'Lose some messages…'])
     await items(page).first().dblclick({ delay: 150 })
-    await expect(card(page).locator(':hover').last()).toHaveText('Restore')
     await runTo(page, 1)
     const commands = await page.evaluate(() => window.ringcast.commands)
     expect(commands.filter((name) => name.endsWith('-link'))).toEqual(['fail-link'])
     await expect(card(page)).toContainText('cut 1.0 s ago')
     await page.mouse.move(0, 0)
     await expect(items(page)).toHaveText(['Restore', 'Details'])
+    await items(page).first().click()
+    await expect(items(page).first()).toHaveText('Cut')
+    await items(page).first().dblclick({ delay: 150 })
+    await expect(card(page).locator(':hover').last()).toHaveText('Restore')
   })
 
   await test.step('the drawer tells what the node wrongly believes', async () => {
@@ -152,26 +133,6 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow @
     await menuItem(page, 'Corrupt')
     await until(page, () => window.ringcast.commands.includes('corrupt'))
   })
-})
-
-test('a card stays where it has opened while its node moves away @slow', async ({ page }) => {
-  await openExampleFile(page, 'out-of-reach')
-  await clickNode(page, 's')
-  await expect(card(page)).toBeVisible()
-  await page.mouse.move(0, 0)
-  await rested(page)
-  const [before, start] = [(await card(page).boundingBox())!, (await nodeView(page, 's')).screen!]
-  await speed(page, 20)
-  await play(page)
-  await page.waitForFunction(({ x, y }) => {
-    const now = window.ringcast.node('s')!.screen!
-    return Math.hypot(now.x - x, now.y - y) > 60
-  }, start)
-  await pause(page)
-  // The card's height follows its text.
-  const after = (await card(page).boundingBox())!
-  expect(after.x).toBe(before.x)
-  expect(Math.abs(after.y - before.y)).toBeLessThan(Math.abs(after.height - before.height) + 2)
 })
 
 test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ page }) => {

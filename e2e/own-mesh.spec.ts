@@ -4,6 +4,9 @@ import {
   card,
   clickBetween,
   clickNode,
+  closeDrawer,
+  drawer,
+  showDetails,
   conditions,
   dropFile,
   expect,
@@ -51,8 +54,12 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   })
 
   await clickNode(page, 'mill')
-  await expect(card(page)).toContainText(/Transmit power\s*22\sdBm\s*Channel utilisation\s*[\d.]+\s%/)
-  await expect(card(page)).toContainText('changes only the drawing')
+  await expect(card(page)).toContainText(/22\sdBm/)
+  await expect(await showDetails(page)).toContainText(
+    /Transmit power\s*22\sdBm\s*Channel utilisation\s*[\d.]+\s%/,
+  )
+  await expect(drawer(page)).toContainText('changes only the drawing')
+  await closeDrawer(page)
   await page.keyboard.press('Escape')
 
   // Half the bandwidth has 3.01 dB less noise.
@@ -69,7 +76,5 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   await page.goto(link)
   await live(page)
   await clickBetween(page, ['mast', 'mill'])
-  await expect(card(page)).toContainText(/At mill\s*SNR 7.76\sdB.*At mast\s*SNR 4.51\sdB/)
-  await page.setViewportSize({ width: 390, height: 844 })
   await expect(card(page)).toContainText(/At mill: SNR 7.76\sdB · At mast: SNR 4.51\sdB/)
 })

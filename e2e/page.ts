@@ -263,30 +263,11 @@ export async function clickable(page: Page, skip: readonly string[] = []): Promi
   return found
 }
 
-/** Closes the card if it lies over this point, as a visitor would before clicking there. */
-async function uncover(page: Page, point: { x: number; y: number }): Promise<void> {
-  // The pointer holds a card in place, so the card may still move when the pointer leaves it.
-  await page.mouse.move(0, 0)
-  await rested(page)
-  const isCovered = await page.evaluate(
-    ({ x, y }) => Boolean(document.elementFromPoint(x, y)?.closest('[data-testid=card]')),
-    point,
-  )
-  if (!isCovered) return
-  await page.keyboard.press('Escape')
-  await expect(card(page)).toHaveCount(0)
-}
-
 export async function clickNode(page: Page, id: string): Promise<void> {
-  const place = async (): Promise<{ x: number; y: number }> => {
-    const { screen } = await node(page, id)
-    if (!screen) throw new Error(`${id} is not on the screen`)
-    return screen
-  }
   await rested(page)
-  if (await card(page).isVisible()) await uncover(page, await place())
-  const { x, y } = await place()
-  await page.mouse.click(x, y)
+  const { screen } = await node(page, id)
+  if (!screen) throw new Error(`${id} is not on the screen`)
+  await page.mouse.click(screen.x, screen.y)
 }
 
 /** Selects the link between two nodes in the map of this name, or the node if both are the same. */
@@ -296,20 +277,15 @@ export async function clickBetween(
   map = 'Network',
 ): Promise<void> {
   const picture = page.getByRole('application', { name: map, exact: true })
-  const place = async (): Promise<{ x: number; y: number }> => {
-    const found = await page.waitForFunction(
-      ([a, b, name]) =>
-        a === b
-          ? window.ringcast.drawnNodes().find((one) => one.picture === name && one.id === a)
-          : window.ringcast.linkPoint(a, b, name),
-      [...ends, (await picture.getAttribute('data-picture')) ?? ''] as const,
-    )
-    const { x, y } = (await found.jsonValue())!
-    return { x, y }
-  }
   await rested(page)
-  if (await card(page).isVisible()) await uncover(page, await place())
-  const { x, y } = await place()
+  const found = await page.waitForFunction(
+    ([a, b, name]) =>
+      a === b
+        ? window.ringcast.drawnNodes().find((one) => one.picture === name && one.id === a)
+        : window.ringcast.linkPoint(a, b, name),
+    [...ends, (await picture.getAttribute('data-picture')) ?? ''] as const,
+  )
+  const { x, y } = (await found.jsonValue())!
   await page.mouse.click(x, y)
 }
 
@@ -359,15 +335,8 @@ export async function closeDrawer(page: Page): Promise<void> {
   await expect(drawer(page)).toHaveCount(0)
 }
 
-/** Clicks an action on the card. The card moves until the pointer rests on it, so this hovers first. */
-async function clickInCard(page: Page, name: string | RegExp): Promise<void> {
-  const item = page.getByTestId('node-menu').getByRole('menuitem', { name })
-  await expect(async () => {
-    await item.hover({ force: true })
-    expect(await item.evaluate((button) => button.matches(':hover'))).toBe(true)
-  }).toPass()
-  await item.click()
-}
+const clickInCard = (page: Page, name: string | RegExp): Promise<void> =>
+  page.getByTestId('node-menu').getByRole('menuitem', { name }).click()
 
 const UNDER_MORE = ['Corrupt', 'Move', 'Attach to a router', 'Link', 'Remove']
 

@@ -13,7 +13,7 @@ const SCENARIO = {
 }
 
 /** The card of a node is a dialog too, but the keys belong to its buttons. */
-const PANEL = 'dialog[open], [role=dialog]:not([data-testid=card])'
+const PANEL = 'dialog[open], [role=dialog]'
 
 const PLAIN = [
   ...'abcdefghijklmnopqrstuvwxyz0123456789,.[]?'.split(''),

@@ -1,9 +1,10 @@
 /** Tests the preview on Fig. 5 of the PSVR paper, in which a and b subscribe, and d and r publish. */
 import { readFileSync } from 'node:fs'
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { violations } from './axe.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, node, openSession, rested, speed, until } from './page.ts'
+import { textsOf } from './pictures.ts'
 import { missedMarks, sentence, story } from './story.ts'
 import { pause, play, timeButton } from './time.ts'
 
@@ -31,9 +32,8 @@ const routePixels = (page: Page): Promise<number> =>
 test('pointing previews a publication or a failure, and a fault in a quiet run keeps a preview live @slow', async ({
   page,
 }) => {
-  const [label, onCard, legend] = ['preview', 'card-preview', 'symbols'].map((id) =>
-    page.getByTestId(id),
-  ) as [Locator, Locator, Locator]
+  const [label, legend] = [page.getByTestId('preview'), page.getByTestId('symbols')]
+  const onCard = card(page).getByTestId('preview')
   await openSession(page, QUIET)
   await speed(page, 100)
   await play(page)
@@ -55,7 +55,6 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(page.getByTestId('preview-aloud')).toContainText('From d: reaches both subscribers')
     await expect(legend).toContainText('the route it would take')
     await expect.poll(() => routePixels(page)).toBeGreaterThan(0)
-    await expect(label).toHaveCSS('pointer-events', 'none')
     expect(await violations(page)).toEqual([])
     await page.mouse.move(5, 5)
     await expect(label).toHaveCount(0)
@@ -89,14 +88,9 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     digest = await page.evaluate(() => window.ringcast.digest)
   })
 
-  await test.step('a card has the sentence, covers no neighbour, and previews Switch off', async () => {
+  await test.step('a card has the sentence, and previews Switch off', async () => {
     await clickNode(page, 'c')
     await expect(onCard).toContainText('From c: reaches both subscribers')
-    const box = (await card(page).boundingBox())!
-    for (const id of ['a', 'd', 'e']) {
-      const { x, y } = (await node(page, id)).screen!
-      expect(x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height, id).toBe(false)
-    }
     await page.getByRole('menuitem', { name: 'Switch off' }).hover()
     await expect(onCard).toContainText(/If you switch c off and . publishes now, a is out of reach/)
     await page.mouse.move(5, 5)
@@ -121,11 +115,6 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(sentence(page)).toHaveText(/^You cut e–c\b/)
     await page.mouse.move(5, 5)
     await expect(label).toContainText('From r: a misses it')
-    // On a phone, the sentence stands below the pictures, where it covers no node.
-    await page.setViewportSize({ width: 390, height: 844 })
-    await expect(page.locator('.cards').getByTestId('preview')).toContainText('From r: a misses it')
-    await expect(label).toHaveCount(1)
-    await page.setViewportSize({ width: 1440, height: 900 })
     await story(page).getByRole('button', { name: 'Publish from r' }).click()
     await expect(label).toHaveCount(0)
     await play(page)
@@ -136,6 +125,11 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(label).toContainText('From r: reaches both subscribers')
     await pause(page)
     await rested(page)
+    // Node a keeps the mark of its miss, and gets no mark of the preview.
+    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed/)
+    await expect
+      .poll(async () => (await textsOf(page, 'network')).filter((text) => text.startsWith('after ')))
+      .toHaveLength(1)
     await pointAt(page, 'd')
     await expect(label).toContainText('From d:')
     await page.keyboard.press('p')

@@ -41,7 +41,6 @@ const currentStep = (page: Page) => explanation(page).locator('[aria-current=ste
 
 /** Returns the ids of the nodes on the map that the card of the step covers. */
 async function coveredNodes(page: Page): Promise<string[]> {
-  await expect(stepCard(page)).toHaveCSS('opacity', '1')
   const { x, y, width, height } = (await stepCard(page).boundingBox())!
   const nodes = await page.evaluate(() => window.ringcast.drawnNodes())
   return nodes

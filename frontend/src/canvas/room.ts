@@ -110,6 +110,9 @@ export function findRoom(at: Anchor, size: Size, search: Search): Room | undefin
 export const distanceTo = ({ left, top, right, bottom }: Box, { x, y }: Point): number =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
 
+/** Whether a box overlaps a circle. */
+export const covers = (box: Box, at: Anchor): boolean => distanceTo(box, at) < at.r
+
 /** A reader cannot tell which of two nodes is nearer to a label if their distances differ by less, px. */
 const CLEARLY = 4
 

@@ -1,43 +1,40 @@
-<!--
-  Shows the frame of a card: a title, one line of text and buttons. It lies beside its subject, or is a bar on a phone.
--->
-<script lang="ts">
-  import { untrack, type Snippet } from 'svelte'
-  import type { Pointed } from '../canvas/types'
-  import ActionMenu, { type MenuItem } from '../commands/ActionMenu.svelte'
-  import type { Run } from '../run/run.svelte'
-  import { onTick } from '../state/animationLoop'
-  import { ui } from '../state/openPanels.svelte'
-  import { picked } from '../state/picked.svelte'
-  import { media } from '../util/media.svelte'
-  import { Follower } from './follower'
+<!-- Shows the frame of a card: a title with buttons, and one line of text, which a preview's sentence replaces. -->
+<script lang="ts" module>
+  export interface CardLayout {
+    /** The stage is narrow, so the buttons stand beside both lines. */
+    isBar: boolean
+    showsPreview: boolean
+  }
+</script>
 
-  interface Props {
-    pointed: Pointed
-    shown: Run
-    /** Changes when the card gets another subject. */
-    subject: unknown
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import ActionMenu, { type MenuItem } from '../commands/ActionMenu.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { previewing } from '../state/previewing.svelte'
+  import { media } from '../util/media.svelte'
+  import PreviewSentence from './PreviewSentence.svelte'
+
+  interface Props extends CardLayout {
     title: string
     /** Replaces the plain title. */
     heading?: Snippet
     note: string
     text: Snippet
-    /** The first row of buttons, and the second row. */
+    /** The main buttons, and the other buttons. */
     first: MenuItem[]
     second: MenuItem[]
-    /** Stands between the text and the buttons. */
-    preview?: Snippet<[isHeld: boolean]>
+    /** Further facts or a form, which follow the text. */
     children?: Snippet
   }
-  let { pointed, shown, subject, title, heading, note, text, first, second, preview, children }: Props =
-    $props()
+  let { isBar, showsPreview, title, heading, note, text, first, second, children }: Props = $props()
 
-  let card = $state.raw<HTMLElement>()
   let isHeld = $state(false)
   /** A phone has room for one row, but the challenges of lessons need the other buttons at hand. */
   const hasSecond = $derived(!(media.phone || media.flat) || ui.lesson !== null)
+  const said = $derived(showsPreview ? previewing.said : null)
 
-  /** Buttons that no longer apply stay until the pointer has left, so that the card keeps its size. */
+  /** Buttons that no longer apply stay until the pointer has left, so that no button moves under it. */
   let latest: MenuItem[] = []
   const kept = $derived.by(() => {
     if (second.length || !isHeld) return (latest = second)
@@ -48,110 +45,88 @@
   const items = $derived(
     hasSecond ? [...first, ...kept] : [...second.filter(({ key }) => key === 'p'), ...first],
   )
-
-  $effect(() => {
-    void [subject, picked.picture]
-    if (media.phone || !card) return
-    const follower = new Follower(card, () => pointed, shown)
-    const update = (): void => follower.update(isHeld)
-    untrack(update)
-    // A longer text must not move a button from under the pointer, not even for one frame.
-    const changes = new MutationObserver(update)
-    changes.observe(card, { subtree: true, childList: true, characterData: true })
-    const stop = onTick(update)
-    return () => {
-      changes.disconnect()
-      stop()
-    }
-  })
 </script>
 
-{#key media.phone}
-  <div
-    class={['card popup', media.phone ? 'bar' : 'floating tailed', hasSecond && kept.length && 'two']}
-    role={media.phone ? 'group' : 'dialog'}
-    aria-label={title}
-    data-testid="card"
-    bind:this={card}
-    onpointermove={(e) => (isHeld = e.pointerType === 'mouse')}
-    onpointerleave={() => (isHeld = false)}
-  >
-    <div class="words">
-      <p class="head">
-        <b>
-          {#if heading}{@render heading()}{:else}{title}{/if}
-        </b>
-        <span class="mute">{note}</span>
-      </p>
-      <p class={['text', media.phone && note && 'aloud']}>{@render text()}</p>
-    </div>
-    {@render preview?.(isHeld)}
-    <div class="actions" data-testid="node-menu">
-      <ActionMenu label="Actions on {title}" {items} showsKey />
-    </div>
+<div
+  class={['card popup', isBar ? 'bar' : 'strip', hasSecond && kept.length && 'two', media.flat && 'flat']}
+  role="group"
+  aria-label={title}
+  data-testid="card"
+  onpointermove={(e) => (isHeld = e.pointerType === 'mouse')}
+  onpointerleave={() => (isHeld = false)}
+>
+  <p class="head">
+    <b>
+      {#if heading}{@render heading()}{:else}{title}{/if}
+    </b>
+    <span class="mute">{note}</span>
+  </p>
+  <div class="actions" data-testid="node-menu">
+    <ActionMenu label="Actions on {title}" {items} showsKey />
+  </div>
+  <div class="text">
+    <span class={{ aloud: said || (isBar && note) }}>{@render text()}</span>
+    {#if said}<PreviewSentence {said} />{/if}
     {@render children?.()}
   </div>
-{/key}
+</div>
 
 <style>
   .card {
+    flex: 1;
     display: grid;
-    gap: 10px;
+    grid-template: 'head actions' auto 'text text' auto / minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 1px 8px;
+    padding: 3px 4px 3px 12px;
+    border-radius: var(--r2);
+    box-shadow: none;
+    line-height: 1.25;
     overflow-wrap: anywhere;
   }
-  .floating {
-    position: fixed;
-    z-index: 6;
-    width: 20.5em;
-    padding: 12px 14px 14px;
-    font-size: min(var(--t1), 17px);
-  }
   .head {
+    grid-area: head;
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
     gap: 0 8px;
+    line-height: 1.1;
   }
   b {
     font-size: 1.15em;
     font-weight: 650;
   }
   .text {
-    margin-top: 2px;
+    grid-area: text;
     color: var(--ink-2);
   }
-  .two .actions :global([role='menu']) {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-  }
-  .floating .actions :global(button) {
-    flex-basis: 0;
+  .actions {
+    grid-area: actions;
     white-space: nowrap;
   }
-  .actions :global(button:last-child:nth-child(odd)) {
-    grid-column: 1 / -1;
+  .strip .actions :global(button),
+  .bar.two .actions :global(button) {
+    height: var(--button);
+  }
+  .strip.flat {
+    grid-template-areas: 'head actions' 'text actions';
   }
   .bar {
-    position: relative;
-    flex: 1;
-    grid-template-columns: minmax(0, 1fr) auto;
-    align-items: center;
-    gap: 6px 8px;
     margin: 0 8px 6px;
-    padding: 5px 5px 5px 14px;
-    box-shadow: none;
-    line-height: 1.25;
+  }
+  .bar :is(.mute, .text) {
+    font-size: var(--t0);
   }
   .bar .head {
     flex-direction: column;
   }
-  .bar :is(.mute, .text) {
-    margin: 0;
-    font-size: var(--t0);
-    color: var(--ink-3);
+  .bar.two .actions :global([role='menu']) {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 4px;
   }
-  .bar .actions :global(button) {
-    min-width: 64px;
+  .bar .actions :global(button:last-child:nth-child(odd)) {
+    grid-column: 1 / -1;
   }
   /* Three buttons leave little room, and a second line would move the pictures. */
   .bar:not(.two) .head > * {
@@ -162,14 +137,7 @@
   }
   @media (max-width: 374px) {
     .bar .actions :global(button) {
-      min-width: 0;
       font-size: var(--t0);
     }
-  }
-  .bar.two .actions :global(button) {
-    height: 36px;
-  }
-  .bar > :global(:not(.words, .actions, .preview)) {
-    grid-column: 1 / -1;
   }
 </style>

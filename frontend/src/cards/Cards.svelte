@@ -1,4 +1,7 @@
-<!-- Shows the card of the picked message or of the selection. On a phone it keeps a row free, which has the legend until a card opens. -->
+<!--
+  Shows the card of the picked message or of the selection, and the sentence of a preview. Both stand in the map's heading.
+  What has no room there stands in a row below the pictures, which has the legend until a card opens.
+-->
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte'
   import { run } from '../run/run.svelte'
@@ -6,15 +9,23 @@
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { picked } from '../state/picked.svelte'
+  import { previewing } from '../state/previewing.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
+  import PreviewSentence from './PreviewSentence.svelte'
 
-  /** `children`: the legend. */
-  let { children }: { children: Snippet } = $props()
+  interface Props {
+    /** What the map's heading has room for. */
+    heading: 'card' | 'sentence' | null
+    isBar: boolean
+    /** The legend. */
+    children: Snippet
+  }
+  let { heading, isBar, children }: Props = $props()
 
   const shown = $derived(comparison.inspected)
-  /** A docked card stays during a drag, because the map would otherwise grow under the hand. */
+  /** A phone's card stays during a drag, because the map would otherwise grow under the hand. */
   const isInTheWay = $derived(ui.placing && !(ui.placing.via && media.phone))
   /** The subject of the card. There is none in a poll, where a viewer's click is a vote. */
   const target = $derived(
@@ -22,11 +33,16 @@
       ? null
       : shown.selection,
   )
-  /** With a reserved row, the pictures do not move when a card opens. The other views have no height to spare. */
+  const hasMessage = $derived(picked.message !== null && picked.pointed !== null)
+  const layout = $derived({ isBar, showsPreview: heading !== 'sentence' })
+  /** With a reserved row, the pictures do not move when a card opens. A phone's other views have no height to spare. */
   const reserves = $derived(
-    media.phone &&
-      !(ui.lesson || ui.parts || ui.source || ui.drawer || ui.presenting || session.poll || embedding),
+    heading !== 'card' &&
+      !(media.phone && (ui.lesson || ui.parts || ui.source || ui.drawer || ui.presenting || session.poll)) &&
+      !(embedding || media.flat),
   )
+  /** The sentence of a preview that is on no card. */
+  const said = $derived((hasMessage || target) && layout.showsPreview ? null : previewing.said)
 
   $effect(() => {
     if (shown.selection) untrack(() => picked.releaseMessage())
@@ -35,34 +51,101 @@
     if (picked.message && (picked.message.shown !== shown || !shown.welcomed)) picked.releaseMessage(false)
   })
   onDestroy(() => picked.releaseMessage(false))
+
+  /** The first fault moves the heading down, so the second half of a double click on the card would hit the story. */
+  let beganOnCard = false
+  function guard(e: MouseEvent): void {
+    const isOnCard = e.target instanceof Element && e.target.closest('.card') !== null
+    if (e.detail < 2) beganOnCard = isOnCard
+    else if (beganOnCard && !isOnCard) e.stopPropagation()
+  }
 </script>
 
-<div class={['cards', media.phone && 'row', reserves && 'reserved']}>
-  {#if picked.message && picked.pointed}
-    {#key picked.message}<Lazy part={() => import('./MessageCard.svelte')} />{/key}
+<svelte:window onclickcapture={guard} />
+
+{#if said && heading}<p class="heading said"><PreviewSentence {said} /></p>{/if}
+<div
+  class={['cards', heading === 'card' ? 'heading' : 'row', reserves && 'reserved', isBar && 'bars']}
+  style:--extra={isBar && (!heading || shown.world.own) ? '30px' : '0px'}
+>
+  {#if hasMessage}
+    {#key picked.message}<Lazy part={() => import('./MessageCard.svelte')} {layout} />{/key}
   {:else if target}
-    <Lazy part={() => import('./SelectionCard.svelte')} {target} {shown} />
-  {:else if reserves && run.summary}
+    <Lazy part={() => import('./SelectionCard.svelte')} {target} {shown} {layout} />
+  {:else if heading !== 'card' && run.summary}
     <div class="idle">
-      {@render children()}
-      <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
+      {#if said && !heading}<p class="below"><PreviewSentence {said} /></p>{/if}
+      {#if reserves || !media.phone}{@render children()}{/if}
+      {#if reserves && media.phone && (heading || !said)}
+        <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
+      {/if}
     </div>
   {/if}
 </div>
 
 <style>
-  .cards {
-    position: relative;
-    flex: none;
+  .cards,
+  .said {
+    --button: 2.15em;
+    display: flex;
     min-width: 0;
+    font-size: var(--card-type);
+  }
+  .heading {
+    position: absolute;
+    z-index: 5;
+    top: var(--story);
+    left: 0;
+    width: var(--card-width);
+    min-height: var(--title);
+    padding: 3px calc(var(--inset) - 12px) 0;
+  }
+  .heading:empty {
+    display: none;
+  }
+  .said {
+    align-items: center;
+    width: var(--map-width);
+    padding: 0 var(--inset);
+    line-height: 1.2;
+    pointer-events: none;
   }
   .reserved {
-    min-height: 62px;
+    min-height: var(--card-height);
+  }
+  .row:not(.bars) > :global(.card) {
+    max-width: 54em;
+    margin: 0 auto 3px;
+  }
+  .reserved.bars {
+    min-height: calc(76px + var(--extra));
   }
   .idle {
     flex: 1;
+    align-self: end;
     min-width: 0;
-    --justify: center;
-    text-align: center;
+  }
+  .below {
+    padding: 0 var(--inset);
+    line-height: 1.2;
+  }
+  @media (max-width: 640px) {
+    .cards,
+    .said {
+      --button: 36px;
+      --justify: center;
+      font-size: var(--t1);
+    }
+    .said,
+    .below {
+      font-size: var(--t0);
+    }
+    .reserved.bars {
+      min-height: calc(62px + var(--extra));
+    }
+    .idle {
+      align-self: center;
+      text-align: center;
+    }
   }
 </style>

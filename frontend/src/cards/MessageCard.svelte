@@ -18,7 +18,9 @@
   import { picked } from '../state/picked.svelte'
   import type { MessageInFlight } from '../wire/messages.gen'
   import { called } from '../util/format'
-  import Card from './Card.svelte'
+  import Card, { type CardLayout } from './Card.svelte'
+
+  let { layout }: { layout: CardLayout } = $props()
 
   // Each message gets a new card.
   const [message, clicked] = untrack(() => [picked.message!, picked.pointed!] as const)
@@ -108,15 +110,7 @@
   )
 </script>
 
-<Card
-  pointed={picked.pointed ?? clicked}
-  {shown}
-  subject={message}
-  title="{name} {route}"
-  {note}
-  {first}
-  {second}
->
+<Card {...layout} title="{name} {route}" {note} {first} {second}>
   {#snippet heading()}<span class={shape}>{name}</span> {route}{/snippet}
   {#snippet text()}
     {#if row?.message.fields.length}

@@ -1,33 +1,26 @@
-<!-- Shows the sentence of a preview and the note below it, on a card or in the preview's own label. -->
+<!-- Shows the sentence of a preview, its note, and the key that carries the preview out. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte'
-  import type { PreviewText } from '../state/previewing.svelte'
+  import type { SaidPreview } from '../state/previewing.svelte'
 
-  /** `brief`: the note follows the sentence in the same line. */
-  let { text, brief = false, children }: { text: PreviewText; brief?: boolean; children?: Snippet } = $props()
+  let { said }: { said: SaidPreview } = $props()
 </script>
 
-{#if text.parts.length}
-  <p class={['sentence', brief && 'brief']}>
-    {#each text.parts as { text: words, tone }, k (k)}<span class={tone}>{words}</span>{/each}
-  </p>
-{/if}
-<p class={['note', brief && 'brief']}>
-  {text.note || (brief ? 'Preview' : 'Only a preview.')}
-  {@render children?.()}
-</p>
+<span data-testid="preview">
+  {#if said.parts.length}
+    <b class="sentence">
+      {#each said.parts as { text, tone }, k (k)}<span class={tone}>{text}</span>{/each}.
+    </b>
+  {/if}
+  <span class="note">
+    {said.note || 'Only a preview.'}
+    {#if said.key}Press <kbd class="kbd">{said.key.name}</kbd> to {said.key.verb}.{/if}
+  </span>
+</span>
 
 <style>
-  .sentence {
+  b {
+    color: var(--ink);
     font-weight: 650;
-    line-height: 1.35;
-    overflow-wrap: anywhere;
-  }
-  .brief {
-    display: inline;
-  }
-  .sentence.brief {
-    margin-right: 0.3em;
   }
   .pub {
     color: var(--pub);
@@ -38,8 +31,5 @@
   .note {
     font-size: max(12px, 0.87em);
     color: var(--ink-3);
-  }
-  .sentence + .note {
-    margin-top: 0.3em;
   }
 </style>

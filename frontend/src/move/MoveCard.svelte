@@ -2,8 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import type { TopologyView } from '../canvas/map'
-  import { clamp, type Bearing } from '../canvas/room'
-  import { covers } from '../cards/placement'
+  import { clamp, covers, type Bearing } from '../canvas/room'
   import { onTick } from '../state/animationLoop'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'

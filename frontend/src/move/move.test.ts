@@ -1,8 +1,7 @@
 /** Tests the estimated links of a lifted node, their labels, and the sentences and position of its card. */
 import { expect, it } from 'vitest'
 import { Layout } from '../canvas/layout'
-import { overlap } from '../canvas/room'
-import { covers } from '../cards/placement'
+import { covers, overlap } from '../canvas/room'
 import { createState, FLAG } from '../run/model'
 import { worldOf } from '../run/worldFixture'
 import { range } from '../util/lists'

@@ -1,8 +1,7 @@
 /** Chooses where the card of a lifted node lies. It may keep its distance, because the node's links must stay visible. */
-import { atAngle, boundsOf, boxAt, clamp, findRoom, moveInside, overlap } from '../canvas/room'
+import { atAngle, boundsOf, boxAt, clamp, covers, findRoom, moveInside, overlap } from '../canvas/room'
 import type { Bearing, Size } from '../canvas/room'
 import type { Anchor, Point } from '../canvas/types'
-import { covers } from '../cards/placement'
 import type { Box } from '../util/box'
 
 const DIRECTIONS = Array.from({ length: 16 }, (_, k) => atAngle(((k - 4) * Math.PI) / 8, 1.42))

@@ -1,16 +1,15 @@
 <!-- Previews what a publication would do: it draws the route on the pictures, and shows and announces the sentence. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
-  import PreviewSentence from '../cards/PreviewSentence.svelte'
+  import { untrack } from 'svelte'
+  import { session } from '../run/session.svelte'
+  import { idsOf } from '../run/subscribers'
   import { receiversOf } from '../share/receivers'
   import { offerCaption } from '../state/captions.svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
-  import { media } from '../util/media.svelte'
   import { ask } from './asking.svelte'
   import { drawingOf } from './drawing'
-  import Label from './Label.svelte'
-  import { isCharted, selected, watchSubject } from './subject.svelte'
+  import { isCharted, watchSubject } from './subject.svelte'
   import { aloud, gistOf, ON_ITS_WAY, textOf } from './words'
 
   const watched = watchSubject(() => isAwaited)
@@ -19,21 +18,17 @@
   const { answer, isLate } = $derived(asked)
   const isAwaited: boolean = $derived(wanted !== null && answer === null)
   const source = $derived(wanted?.source)
-  /** After a fault, an open card also shows the sentence about the last publisher. On a phone, a label would hide nodes. */
-  const isOnCard = $derived(
-    source === 'selection' || (source === 'fault' && (selected() !== null || media.phone || media.flat)),
-  )
   /** An open air view keeps the map, so a selected node gets only its sentence. */
   const isDrawn = $derived(
     wanted?.source !== 'selection' || Boolean(wanted.request.fail) || !isCharted(wanted.shown),
   )
   const subject = $derived(JSON.stringify([wanted?.shown.session, wanted?.request]))
 
-  /** A refresh that changes only the times of the hops must not repaint the pictures or move the label. */
+  /** A refresh that changes only the times of the hops must not repaint the pictures. */
   const result = $derived(
     answer &&
-      JSON.stringify(answer, (key, value) =>
-        ['t', 'start', 'end', 'number', 'ref'].includes(key) ? 0 : value,
+      JSON.stringify(answer, (field, value) =>
+        ['t', 'start', 'end', 'number', 'ref'].includes(field) ? 0 : value,
       ),
   )
   const text = $derived.by(() => {
@@ -52,12 +47,18 @@
     const outcome = answer?.outcomes[0]
     if (outcome) untrack(() => wanted && watched.promise(wanted, outcome))
   })
+  /** The preview after a fault comes unasked, so it does not replace the marks of a real miss. */
+  const missed = $derived.by(() => {
+    const latest = source === 'fault' ? wanted?.shown.publications.at(-1) : undefined
+    return latest ? idsOf(latest, 'missed') : []
+  })
+  const missedKey = $derived(JSON.stringify(missed))
   $effect(() => {
-    void [result, source, isDrawn]
+    void [result, source, isDrawn, missedKey]
     sketches.preview = untrack(() => {
       const [outcome] = answer?.outcomes ?? []
       if (!wanted || !outcome || !isDrawn) return null
-      return drawingOf(wanted.shown, outcome, wanted.request.fail ?? [], source === 'pointer')
+      return drawingOf(wanted.shown, outcome, wanted.request.fail ?? [], source === 'pointer', missed)
     })
     return () => (sketches.preview = null)
   })
@@ -70,12 +71,17 @@
       previewing.isLive = false
     }
   })
-  $effect(() => {
-    // An open card keeps its sentence, and so its size, while the pointer previews something else.
-    if (source !== 'pointer') previewing.onCard = isOnCard ? (said ?? (answer ? null : 'awaited')) : null
+  const hasKeys = !matchMedia('(hover: none)').matches
+  /** Unless the pointer is on the subject, P acts on the selected node, whose card has the buttons. */
+  const key = $derived.by(() => {
+    if (!wanted || !text?.parts.length || !hasKeys || !session.owner) return null
+    if (source !== 'pointer' && wanted.shown.selection) return null
+    return 'node' in wanted.hit ? { name: 'P', verb: 'publish' } : { name: 'F', verb: 'cut' }
   })
-
-  onDestroy(() => (previewing.onCard = null))
+  $effect(() => {
+    previewing.said = said && { ...said, key }
+    return () => (previewing.said = null)
+  })
 
   offerCaption('preview', () => {
     const outcome = answer?.outcomes[0]
@@ -93,36 +99,4 @@
   })
 </script>
 
-{#if text && isOnCard && !selected()}
-  <div class="said" data-testid="preview" {@attach (said) => document.querySelector('.cards')?.prepend(said)}>
-    <PreviewSentence {text} brief />
-  </div>
-{:else if wanted && said && !isOnCard}
-  {#key subject}<Label
-      text={said}
-      shown={wanted.shown}
-      hit={wanted.hit}
-      follows={source === 'pointer'}
-    />{/key}
-{/if}
 <p class="aloud" aria-live="polite" data-testid="preview-aloud">{heard}</p>
-
-<style>
-  /* Without a card, the sentence stands in the row of the cards, and replaces the hint there. */
-  .said {
-    flex: 1;
-    padding: 0 12px 6px;
-    font-size: 12px;
-    text-align: center;
-    pointer-events: none;
-  }
-  :global(.cards.reserved) > .said {
-    position: absolute;
-    inset: auto 0 0;
-    z-index: 5;
-    background: color-mix(in srgb, var(--paper) 90%, transparent);
-  }
-  :global(.cards > .said ~ .idle > p) {
-    visibility: hidden;
-  }
-</style>

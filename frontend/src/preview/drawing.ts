@@ -36,17 +36,21 @@ export function hopsOf(hops: readonly PreviewHop[]): SketchHop[] {
   })
 }
 
+/** `unmarked`: the subscribers that keep the mark of a real miss, and therefore get no mark of the preview. */
 export function drawingOf(
   shown: Run,
   outcome: PreviewOutcome,
   fail: readonly string[],
   marksHovered: boolean,
+  unmarked: readonly string[] = [],
 ): ShownSketch {
   const { world, model } = shown
   const [a = -1, b] = fail.map((id) => shown.indexOf(id))
   const publisher = shown.indexOf(outcome.node)
+  const marked = (state: SubscriberState): string[] =>
+    idsOf(outcome, state).filter((id) => !unmarked.includes(id))
   const marksOf = (state: SubscriberState, text: string): NodeMark[] =>
-    idsOf(outcome, state)
+    marked(state)
       .map((id) => shown.indexOf(id))
       .filter((node) => isAlive(model.state, node) && (b !== undefined || node !== a))
       .map((node) => ({ node, look: 'misses', state, label: { text, ink: 'ink', framed: true } }))
@@ -56,7 +60,7 @@ export function drawingOf(
     ...marksOf('kept', 'kept for later'),
     ...marksOf('on-its-way', 'delayed'),
   ]
-  const arrived = idsOf(outcome, 'arrived')
+  const arrived = marked('arrived')
   const haloed = new Set(arrived.map((id) => shown.indexOf(id)))
   const onMap = hasBroadcast(outcome.air)
     ? new FloodSketch(floodOf(outcome.air), { isHypothetical: true, haloed })

@@ -5,7 +5,6 @@
  */
 import { untrack } from 'svelte'
 import { hasFailed, isAlive } from '../canvas/failures'
-import { pausedPreview } from '../cards/pausedPreview.svelte'
 import { act, subscribes } from '../commands/actions'
 import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
@@ -58,7 +57,7 @@ function hovered(): Subject | null {
 }
 
 /** Returns the selected node or link, if it has a card. */
-export function selected(): Subject | null {
+function selected(): Subject | null {
   const shown = comparison.inspected
   return shown.selection && ui.drawer !== 'selection' ? { shown, hit: shown.selection } : null
 }
@@ -200,9 +199,6 @@ export function watchSubject(isAwaited: () => boolean): Watched {
       isTravelling ? LONGEST_MS : ROUTE_MS,
     )
     return () => clearTimeout(timer)
-  })
-  $effect(() => {
-    pausedPreview.returns = awaited !== null && previewing.atSwitch
   })
 
   const aftermath = $derived.by(() => {

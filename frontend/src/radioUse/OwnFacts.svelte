@@ -2,30 +2,14 @@
 <script lang="ts">
   import type { Hit } from '../canvas/types'
   import type { Run } from '../run/run.svelte'
-  import { radioOf } from '../run/scenario'
-  import { meshFacts, meshLine, sleepFacts } from './meshFacts'
+  import { meshFacts } from './meshFacts'
 
-  let {
-    target,
-    shown,
-    brief,
-    showsSleep,
-  }: { target: Hit; shown: Run; brief?: boolean; showsSleep?: boolean } = $props()
+  let { target, shown }: { target: Hit; shown: Run } = $props()
 
-  const facts = $derived([
-    ...meshFacts(target, shown.world, shown.inspect),
-    ...(showsSleep && 'node' in target
-      ? sleepFacts(
-          radioOf(shown.effective),
-          shown.inspect?.node === shown.world.ids[target.node] ? shown.inspect?.budget : null,
-        )
-      : []),
-  ])
+  const facts = $derived(meshFacts(target, shown.world, shown.inspect))
 </script>
 
-{#if facts.length && brief}
-  <p data-testid="own-values">{meshLine(target, shown.world)}</p>
-{:else if facts.length}
+{#if facts.length}
   <div data-testid="own-values">
     <dl>
       {#each facts as [term, text], k (k)}

@@ -32,7 +32,7 @@ function nodeFacts(v: number, own: OwnValues, budget: Inspect['budget'] | undefi
   facts.push(['Transmit power', text(power, 'dBm')])
   if (gain) facts.push(['Antenna gain', text(gain, 'dBi')])
   if (height) facts.push([HEIGHT, text(height, 'm') + (own.uses_heights ? '' : ', not used')])
-  // The row is there before its value arrives, so that the buttons of a card stay where they are.
+  // The row is there before its value arrives, so that the rows below it stay where they are.
   const share = budget?.channel_utilisation ?? null
   return [...facts, [UTILISATION, share === null ? '–' : text(100 * share, '%', 1)]]
 }
@@ -43,7 +43,7 @@ export function meshFacts(target: Hit, world: World, inspect: Inspect | null): F
   return nodeFacts(target.node, world.own, inspect?.node === world.ids[target.node] ? inspect?.budget : null)
 }
 
-/** Returns the main facts in one line, for a phone. */
+/** Returns the main facts in one line, for a card. */
 export function meshLine(target: Hit, world: World): string {
   const facts = meshFacts(target, world, null).filter(([term]) => term !== UTILISATION)
   return facts

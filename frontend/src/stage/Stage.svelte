@@ -26,20 +26,23 @@
   import NoWebSockets from './NoWebSockets.svelte'
   import OpeningRun from './OpeningRun.svelte'
   import Pictures from './Pictures.svelte'
+  import { whyPlace } from './whyPlace'
 
   /** `switches`: the switch stands beside the story line, and not in the time row. */
   let { switches }: { switches: boolean } = $props()
 
   /** Below this width, in px, the story line needs the room of the switch. */
   const NARROW = 640
+  /** Below this width, in px, a card needs the headings of both pictures. */
+  const TWO_HEADINGS = 1120
   /** The shorter side of the smallest legible picture, px. */
   const LEGIBLE = 210
   /** In the introduction, the pictures have no legend and no cards, so they give up this much more height, px. */
   const LENT_TO_CHART = 130
 
   let pictures = $state<ReturnType<typeof Pictures>>()
-  let [width, height] = $state([innerWidth, innerHeight])
-  const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
+  let [width, height, stageWidth, stageHeight] = $state([innerWidth, innerHeight, innerWidth, innerHeight])
+  const narrow = $derived(stageWidth < (ui.presenting ? 1.4 * NARROW : NARROW))
   /** The story line has an error to show, even if something else has replaced it. */
   const interrupted = $derived(
     run.outage !== null || laterScript.trouble !== null || notices.list.some(({ problem }) => problem),
@@ -51,25 +54,29 @@
   )
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
-  let stageHeight = $state(innerHeight)
-  /** *Why?* may rewind to before the fault, which must not move the pictures. */
-  let hadRepair = false
   const repairs = $derived(
-    (hadRepair = explains ? hadRepair : hasRepair(run)) &&
+    hasRepair(run) &&
+      !explains &&
       tells &&
       !comparison.compares &&
       (!introduction.chapter || introduction.chapter === 'repair'),
   )
   const room = $derived(stageHeight + (introduction.chapter ? LENT_TO_CHART : 0))
-  const layout = $derived(repairs ? repairLayout(width, room, ui.presenting) : null)
+  const layout = $derived(repairs ? repairLayout(stageWidth, room, ui.presenting) : null)
   /** The line about the steps of compared runs needs room to wrap. */
   const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair))
-  /** On a narrow stage, *Why?* needs the room of the chart for its card. Without a chart, the introduction keeps its row. */
-  const fitted = $derived(
-    (explains && layout?.chart !== 'beside') || (introduction.chapter && !layout?.chart) ? null : layout,
-  )
+  /** Without a chart, the introduction keeps its row. */
+  const fitted = $derived(introduction.chapter && !layout?.chart ? null : layout)
 
-  /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
+  const hasCards = $derived(!introduction.chapter && !explains)
+  const isBar = $derived(media.phone || stageWidth < NARROW)
+  /** Compared runs have no common heading, and a phone's code takes the room of the heading. */
+  const heading = $derived.by(() => {
+    if (!hasCards || comparison.compares || (ui.source && (media.phone || media.flat))) return null
+    return isBar ? 'sentence' : 'card'
+  })
+
+  /** The introduction explains its symbols itself, and a phone has room for them only in the row of the cards. */
   const hasLegend = $derived(
     ui.shows('legend') && !introduction.chapter && !ui.presenting && !media.phone && !media.flat,
   )
@@ -92,13 +99,16 @@
     ui.presenting && 'presenting',
     comparison.compares && 'compares',
     hasSwitch && 'switches',
-    explains && 'explains',
+    explains && ['explains', `why-${whyPlace(stageWidth, stageHeight)}`],
+    heading && `holds-${heading}`,
+    stageWidth < TWO_HEADINGS && 'one-heading',
     !tells && !introduction.chapter && 'silent',
     comparesRepairs && 'compares-repairs',
     fitted && ['repairs', fitted.chart],
   ]}
   style:--story={fitted && `${fitted.height}px`}
   style:--chart={fitted && `${fitted.chartSize}px`}
+  bind:clientWidth={stageWidth}
   bind:clientHeight={stageHeight}
   aria-label="Run"
 >
@@ -113,20 +123,22 @@
       >
         <Story holdsChart={layout?.chart === null} />
       </div>{/if}
-    {#if fitted?.chart && !explains}<div class="chart"><RepairChart of={run} /></div>{/if}
+    {#if fitted?.chart}<div class="chart"><RepairChart of={run} /></div>{/if}
     {#if hasSwitch}<div class="switch"><PaneSwitch brief={narrow} /></div>{/if}
   </div>
   <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
     <Pictures bind:this={pictures} />
   </div>
+  {#if explains}<div class="step"><Lazy part={() => import('../why/WhyCard.svelte')} /></div>{/if}
   <div class="below">
-    {#if explains}<Lazy part={() => import('../why/WhyCard.svelte')} />{/if}
+    {#if hasCards}
+      <Cards {heading} {isBar}>
+        {#if !ui.tint && (hasLegend || media.phone)}<Legend />{/if}
+      </Cards>
+    {/if}
     {#if ui.tint}
       <Lazy part={() => import('../radioUse/TintLegend.svelte')} quiet tint={ui.tint} />
-    {:else if hasLegend}<Legend />{/if}
-    {#if !introduction.chapter && !explains}<Cards>
-        {#if !ui.tint}<Legend />{/if}
-      </Cards>{/if}
+    {:else if hasLegend && (!hasCards || heading === 'card')}<Legend />{/if}
   </div>
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
@@ -140,6 +152,10 @@
     --inset: 24px;
     --story: 84px;
     --title: 36px;
+    --card-type: min(var(--t1), 16px);
+    --card-height: calc(4.35 * var(--card-type));
+    --map-width: calc(100% - var(--switch, 0px));
+    --card-width: min(var(--map-width), 58em);
     flex: 1;
     min-width: 0;
     min-height: 0;
@@ -163,6 +179,47 @@
   }
   .explains.narrow {
     --story: 112px;
+  }
+  /* The card of a step has a fixed size, so that the pictures stay in place from step to step. */
+  .why-below {
+    grid-template-rows: var(--story) minmax(0, 1fr) min(12em, 30%) auto;
+  }
+  .why-below.narrow {
+    grid-template-rows: var(--story) minmax(0, 1fr) min(21em, 42%) auto;
+  }
+  .step {
+    min-height: 0;
+    padding: 0 calc(var(--inset) - 8px) 6px;
+  }
+  .why-beside {
+    grid-template-columns: minmax(0, 1fr) clamp(330px, 30%, 28em);
+  }
+  .why-beside > :is(.head, .below) {
+    grid-column: 1 / -1;
+  }
+  .why-beside .step {
+    padding: 4px var(--inset) 6px 0;
+  }
+  :global(#app) .stage.holds-card {
+    --title: var(--card-height);
+  }
+  :global(#app) .stage.holds-card.flat {
+    --title: 44px;
+  }
+  :global(#app) .stage.holds-sentence {
+    --title: 32px;
+  }
+  .stage:has(:global(.split:not(.upright))) {
+    --map-width: 50%;
+  }
+  .stage.one-heading {
+    --card-width: min(100% - var(--switch, 0px), 58em);
+  }
+  /* A card or a preview's sentence replaces the headings that it lies on. */
+  .stage:has(:global(:is(.said.heading, .heading > .card))) :global(.pane.map > .caption),
+  .stage:has(:global(:is(.said.heading, .heading > .card))) :global([data-pane='overlay'] .caption),
+  .one-heading:has(:global(.heading > .card)) :global(.split:not(.upright) .caption) {
+    visibility: hidden;
   }
   .stage.introducing {
     --story: 104px;
@@ -215,13 +272,13 @@
   .repairs:is(.beside, .stacked) .switch {
     position: absolute;
     z-index: 5;
-    top: calc(100% + 4px);
+    top: calc(100% + max(4px, var(--title) / 2 - 18px));
     right: var(--inset);
   }
-  .repairs.switches:is(.beside, .stacked) .tracks {
+  .repairs.switches:is(.beside, .stacked) {
     --switch: 206px;
   }
-  .repairs.switches.narrow:is(.beside, .stacked) .tracks {
+  .repairs.switches.narrow:is(.beside, .stacked) {
     --switch: 80px;
   }
   /* Only the picture at the upper right leaves room for the switch. */
@@ -232,7 +289,7 @@
     --t0: 13px;
     --t1: 14px;
   }
-  .repairs.narrow .switch {
+  .repairs.narrow:not(.holds-card) .switch {
     top: calc(100% - 6px);
   }
   .tracks {

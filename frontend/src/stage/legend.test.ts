@@ -161,9 +161,7 @@ function explain({ view, shown }: Stage, air: Air | null): void {
     ],
     cause: { node: '4', t: 5, also: [], steps: [step], belief: null },
   } as unknown as Why
-  view.setSketch(
-    sketchOfStep({ shown, why, row: why.rows[0], step, t: 5, isThen: true, lit: undefined }, () => undefined),
-  )
+  view.setSketch(sketchOfStep({ shown, why, row: why.rows[0], step, t: 5, isThen: true, lit: undefined }))
 }
 
 const DRAWINGS: Record<string, (stage: Stage) => void> = {

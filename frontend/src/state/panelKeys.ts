@@ -8,7 +8,7 @@ import { ui } from './openPanels.svelte'
 
 /** Returns whether a panel is open and keeps this key. Its own shortcuts, and the key that closes it, still work. */
 export function panelKeeps({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
-  const panels = [...document.querySelectorAll('dialog[open], [role=dialog]:not(.card)')].filter(
+  const panels = [...document.querySelectorAll('dialog[open], [role=dialog]')].filter(
     (panel) => panel.getClientRects().length,
   )
   if (!panels.length) return false

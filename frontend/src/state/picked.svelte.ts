@@ -1,9 +1,5 @@
-/**
- * Remembers where the user has picked something, so that its card opens there. A picked message is not part of the
- * selection.
- */
-import type { Picture } from '../canvas/picture'
-import type { Point, Pointed } from '../canvas/types'
+/** Holds the picked message, which is not part of the selection. */
+import type { Pointed } from '../canvas/types'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { Until } from '../wire/messages.gen'
@@ -21,9 +17,6 @@ export interface PickedMessage {
 }
 
 class Picked {
-  picture = $state.raw<Picture | null>(null)
-  /** Where the pointer was in that picture; null: the keyboard was used. */
-  at: Point | null = null
   message = $state.raw<PickedMessage | null>(null)
   /** The message as the pictures address it. */
   pointed = $state.raw<Pointed | null>(null)

@@ -82,9 +82,6 @@ function shownKinds(shown: Run): MessageKind[] {
   }))
 }
 
-/** The picture that got the latest press of a key or of the pointer. */
-let pressed: Picture | null = null
-
 /** Paints a track on `view` until the returned function is called. `ticks` gives the time to draw. */
 export function paintRun(view: Picture, shown: Run, onWorld?: () => void, ticks = onTick): () => void {
   const stopViewing = shown.addViewer({
@@ -99,11 +96,8 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void, ticks 
     deliver: (node, publication) => view.paths.deliver(node, publication),
   })
   const stopTicking = ticks((now, speed) => view.frame(now, speed))
-  for (const type of ['pointerdown', 'keydown'])
-    view.element.addEventListener(type, () => (pressed = view), true)
   pictures.set(view, shown)
   return () => {
-    if (pressed === view) pressed = null
     pictures.delete(view)
     stopTicking()
     stopViewing()
@@ -113,9 +107,7 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void, ticks 
 
 /** Returns the handlers for hovering, picking and the arrow keys, which are the same in every picture of a run. */
 export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'onHover' | 'onStep'>> => ({
-  onPick(hit, at, via) {
-    picked.picture = pressed
-    picked.at = via === 'keyboard' ? null : at
+  onPick(hit, _at, via) {
     if (hit && !session.asksForPlace && picked.pickMessage(hit, shown)) return comparison.select(null, shown)
     picked.releaseMessage()
     comparison.select(hit && ('node' in hit ? { node: hit.node } : { link: hit.link }), shown)
@@ -126,11 +118,7 @@ export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'o
     const node = hit && 'node' in hit ? { node: hit.node } : null
     for (const one of comparison.runs) one.hovered = one === shown ? hit : node
   },
-  onStep(node) {
-    picked.picture = pressed
-    picked.at = null
-    comparison.select({ node }, shown)
-  },
+  onStep: (node) => comparison.select({ node }, shown),
 })
 
 /**

@@ -19,6 +19,9 @@ export interface PreviewText {
   note: string
 }
 
+/** The text of the preview that is shown, with the key that would carry it out. */
+export type SaidPreview = PreviewText & { key: { name: string; verb: string } | null }
+
 /** Whether a preview would give an answer away, or be in the way of something else. Lessons have their own rule. */
 export function isPreviewOff(isPlacing = ui.placing !== null): boolean {
   if (!run.offers('publish') || run.hurrying) return true
@@ -31,8 +34,7 @@ class Previewing {
   atSwitch = $state(false)
   /** The node or link on which the pointer rests, while it is previewed. */
   pointed = $state.raw<Subject | null>(null)
-  /** The text for the card of the selection; 'awaited': it has been asked for. */
-  onCard = $state.raw<PreviewText | 'awaited' | null>(null)
+  said = $state.raw<SaidPreview | null>(null)
   /** After a fault in a quiet run: the publisher that the story line offers, and the command that publishes. */
   offer = $state.raw<{ node: number; publish: () => void } | null>(null)
   /** The preview shows the publisher of `offer`. */

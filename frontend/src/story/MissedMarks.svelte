@@ -83,13 +83,9 @@
     ]
   }
 
-  /**
-   * Chooses a side of its node for each button. A button keeps its side for as long as that is free. It avoids an open
-   * card if it can, so that the card can stay.
-   */
+  /** Chooses a side of its node for each button. A button keeps its side for as long as that is free. */
   function arrange(): void {
     const [before, taken, spots] = [sides, obstacles(), view.spots()]
-    const cards = boxesOf(document.querySelectorAll('.card.floating'))
     const tried = missed.toSorted((a, b) => Number(before.has(b)) - Number(before.has(a)))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED).map(withReason)) {
@@ -97,8 +93,7 @@
       const node = view.anchorOf({ node: v })
       const rooms = spots.map((spot) => (spot.node === v ? boxAround(spot, spot.r) : roomOfOther(spot)))
       const side = [
-        [...taken, ...cards, ...rooms, ...(sketches.floodOf(shown)?.boxes() ?? [])],
-        [...taken, ...cards, ...rooms],
+        [...taken, ...rooms, ...(sketches.floodOf(shown)?.boxes() ?? [])],
         [...taken, ...rooms],
       ]
         .map((boxes) => (node ? freeSide(node, sizeOf(mark), view.size, boxes, before.get(mark.id)) : -1))

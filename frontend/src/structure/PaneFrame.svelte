@@ -74,9 +74,6 @@
     font-size: var(--title-size, 14px);
     white-space: nowrap;
   }
-  .pane:has(> .tool) .caption {
-    padding-right: 76px;
-  }
   b {
     font-weight: 650;
   }
@@ -117,8 +114,8 @@
   .tool {
     position: absolute;
     z-index: 5;
-    top: max(0px, var(--title) / 2 - 13px);
-    right: calc(12px + var(--switch, 0px));
+    top: calc(var(--title) + 4px);
+    right: 12px;
     height: 26px;
     font-size: 13px;
   }

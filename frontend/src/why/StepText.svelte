@@ -183,13 +183,6 @@
   }
   .frames {
     position: relative;
-    order: 2;
-  }
-  /* On a phone, the card has a fixed height, and a long text would push the chart out. */
-  @media (max-width: 640px) {
-    .frames {
-      order: 0;
-    }
   }
   .head span {
     white-space: nowrap;
@@ -290,6 +283,12 @@
     }
     .words {
       gap: 5px;
+    }
+  }
+  /* The story line numbers the steps too. */
+  @container step (max-width: 319.9px) {
+    .flex-row .mute {
+      display: none;
     }
   }
   /* Below wide pictures, the parts stand side by side. */

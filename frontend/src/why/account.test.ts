@@ -1,13 +1,11 @@
 /** Tests the sentence and the steps of an explanation, the route so far, and the position of the card. */
 
 import { expect, test } from 'vitest'
-import { boxAround, overlap } from '../canvas/room'
 import { secondsText } from '../util/format'
 import { nodeList, plainText, say, sentence } from '../story/words'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 import { accountOf, decimalsFor, entryAt, withNodes, type Step } from './account'
 import { hopsShown, hopsUntil, linkLabel, nodeLabels, otherLosses } from './marks'
-import { placeCard, tailFor } from './placeCard'
 
 const hops = [
   { sender: 'a', receiver: 'b', start: 0, end: 0.4, outcome: 'passed-on', positions: [0, 1] },
@@ -106,36 +104,6 @@ test.each([
 ])('at %d s the hops have come %j of their way', (t, shares) => {
   const drawn = hopsUntil(why, hops, t, (id) => 'abc'.indexOf(id))
   expect(drawn.map(({ u }) => Number(u.toFixed(3)))).toEqual(shares)
-})
-
-test('the card points at its subject without covering the route, or finds no room', () => {
-  const [card, subject] = [
-    { width: 360, height: 200 },
-    { x: 450, y: 300, r: 30 },
-  ]
-  const route = Array.from({ length: 23 }, (_, k) => boxAround({ x: 20 * k, y: 300 }, 8))
-  const box = placeCard(card, { width: 700, height: 600 }, subject, route, [])!
-  expect(route.filter((part) => overlap(box, part))).toEqual([])
-  expect(tailFor(box, subject)).toBeDefined()
-  expect(
-    placeCard(
-      card,
-      { width: 700, height: 400 },
-      { ...subject, y: 200 },
-      [boxAround({ x: 350, y: 200 }, 350, 8)],
-      [],
-    ),
-  ).toBeUndefined()
-})
-
-test('the card covers no node, even if it must lie far away or below the picture', () => {
-  const [card, picture] = [
-    { width: 300, height: 200 },
-    { width: 1200, height: 220 },
-  ]
-  const nodes = [100, 300, 500, 700, 900, 1100].map((x) => ({ x, y: 110, r: 20 }))
-  expect(placeCard(card, picture, nodes[0]!, [], nodes.slice(0, 4))?.left).toBeGreaterThan(720)
-  expect(placeCard(card, picture, nodes[0]!, [], nodes)).toBeUndefined()
 })
 
 test('a copy that crosses the link is not called unsent, and a loss marks the other lost copies', () => {

@@ -15,7 +15,6 @@ import type { RingPosition, Sheet, Sketch, SketchHop } from '../canvas/sketch/ty
 import type { Anchor, Point } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
 import { inSentence } from '../story/whyWords'
-import type { Box } from '../util/box'
 import { minBy } from '../util/lists'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
 import { beliefAt, isDecision, type Step } from './account'
@@ -36,15 +35,8 @@ export interface Scene {
   lit: WhyHop | undefined
 }
 
-/** What a picture shows of the explanation, for the card: the point that the step is about, and what must stay in sight. */
-export interface Drawn {
-  subject: Anchor | undefined
-  boxes: Box[]
-}
-
 /** So many of the subscribers that have missed a publication get a label even in a crowd. */
 const FEW_MISSED = 4
-const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
 
 /** The marks of a step, as the legend shows them. */
 const THIN_ROUTE: Part[] = [{ d: shape.line(9), stroke: 'pub', width: 1.3 }]
@@ -289,8 +281,8 @@ function mentioned({ why: { node, cause }, row, step }: Scene): string[] {
   ]
 }
 
-/** Returns the sketch of a step. `report` learns what each picture has drawn. */
-export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn) => void): Sketch {
+/** Returns the sketch of a step. */
+export function sketchOfStep(scene: Scene): Sketch {
   const { shown, why, row, step, t, isThen, lit } = scene
   const until = (hops: readonly WhyHop[], time = t): SketchHop[] =>
     hopsUntil(why, hops, time, (id) => shown.indexOf(id))
@@ -403,7 +395,6 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       const anchorsOf = (ids: string[]): Anchor[] =>
         ids.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
       const middle = gap && { ...along(gap, gapAt), r: 14 }
-      const actors = actorsIn(sheet, gap)
       const belief = beliefAt(why, step)
       const labels = belief ? paintBelief(ctx, sheet, scene, belief) : []
       if (middle && gapLabel && marksLink(sheet))
@@ -454,16 +445,6 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         if (box) boxes.push(box)
       }
       boxes.push(...(floodIn(sheet)?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
-      const ends = [why.node, row?.node ?? '', ...step.nodes, ...way.map(({ sender }) => sender)]
-      const anchors = anchorsOf(ends)
-      const crosses = curvesOf(sheet, floodIn(sheet) ? [] : lost).map((curve) =>
-        boxAround(along(curve, 0.5), 6),
-      )
-      const points = lines.flatMap((curve) => ON_CURVE.map((u) => boxAround(along(curve, u), 8)))
-      report(sheet.isMap, {
-        subject: (marksActor(step) ? undefined : middle) ?? actors[0] ?? anchors[0],
-        boxes: [...boxes, ...points, ...crosses, ...anchors.map((at) => boxAround(at, at.r + 6))],
-      })
       return boxes
     },
   }
