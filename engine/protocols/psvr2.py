@@ -52,6 +52,7 @@ from engine.core.declare import (
     Table,
     with_defaults,
 )
+from engine.core.leases import Leaving
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, fallback_flood, next_subscribers, on_ring, on_tree, quiet_ring
@@ -377,6 +378,7 @@ PUBSUB = Layer(
     judge=next_subscribers.JUDGE,
     facts=next_subscribers.facts,
     table=table,
+    leaving=Leaving(on_unsubscribe, is_silent=False, text="It tells its neighbours in the tree at once."),
     params=(
         Period(
             "tell_s",

@@ -38,6 +38,7 @@ from engine.core.declare import (
     Seconds,
     Table,
 )
+from engine.core.leases import Leases, Leaving
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
@@ -239,6 +240,16 @@ PUBSUB = Layer(
     table=table,
     params=(*application.LEASES, EARLY_RENEWALS),
     check=application.check_leases,
+    leaving=Leaving(on_unsubscribe, is_silent=True, text="It only stopped its renewals (SUBs)."),
+    leases=Leases(
+        renewal=on_sub,
+        renewed="heard",
+        lease="lease_s",
+        expiry="forget_s",
+        check=clean,
+        stale_text="Nodes use an entry until it is deleted, even if it is stale.",
+        expiry_text="A check that finds it expired deletes it. The next SUB fills it again.",
+    ),
 )
 
 

@@ -36,6 +36,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Table,
 )
+from engine.core.leases import Leaving
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import application, branches, on_tree
@@ -260,6 +261,7 @@ PUBSUB = Layer(
     judge=replace(branches.JUDGE, at_node=wrong),
     facts=facts,
     table=table,
+    leaving=Leaving(on_unsubscribe, is_silent=False, text="Its next TABLE tells its neighbours in the tree."),
     params=(
         Period(
             "exchange_s",

@@ -24,6 +24,7 @@ class RuleWatch(Generic[Cause]):
         self.sim = run.simulation.interpreted().sim
         self.causes: dict[int, Cause] = {}
         self._wrapped: list[tuple[int, Any, Any]] = []
+        self._wrapped_timers: list[tuple[int, Any, Any]] = []
 
     def wrap(self, kind: int, observer: Observer, *, always: bool) -> None:
         """Pass the messages of this kind to `observer`. Unless `always` is set, it gets only consequences."""
@@ -54,6 +55,18 @@ class RuleWatch(Generic[Cause]):
         sim.handlers[kind], sim.fused[handle] = handle, handle_all
         self._wrapped.append((kind, rule, handle))
 
+    def after_timer(self, k: int, observer: Callable[[int], None]) -> None:
+        """Call `observer` with the node whenever the k-th periodic timer has fired there."""
+        rule = self.sim.timers[k]
+
+        def fire(st: Any, net: Any, v: int) -> None:
+            rule(st, net, v)
+            if self._wrapped_timers:
+                observer(v)
+
+        self.sim.timers[k] = fire
+        self._wrapped_timers.append((k, rule, fire))
+
     def peer(self, v: int, j: int) -> int:
         """Return the node at slot j of node v, or NONE."""
         peers = self.sim.peers[v]
@@ -72,4 +85,7 @@ class RuleWatch(Generic[Cause]):
             if self.sim.handlers[kind] is handle:
                 self.sim.handlers[kind] = rule
                 del self.sim.fused[handle]
-        self._wrapped = []
+        for k, rule, fire in self._wrapped_timers:
+            if self.sim.timers[k] is fire:
+                self.sim.timers[k] = rule
+        self._wrapped, self._wrapped_timers = [], []

@@ -48,6 +48,7 @@ from engine.run.measure.link_losses import link_losses
 from engine.run.measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.measure.outlook import outlook
 from engine.run.measure.recovery_reading import RecoveryReading, reading_of
+from engine.run.routes.facts import Earlier
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import mistake_of
 from engine.run.simulation.step_log import lowest_wrong
@@ -66,6 +67,7 @@ class Broadcast:
     """The viewers of one track, and what they have been sent. The owner gave all commands from index `first_command` on.
 
     `main`: the broadcast of the session's main track, which knows what concerns the whole session. None means this is it.
+    `earlier` lets the stream of routes replay an unsubscription that it has missed.
     """
 
     def __init__(
@@ -76,7 +78,9 @@ class Broadcast:
         first_command: int,
         expected: ExpectedDigest | None,
         main: "Broadcast | None" = None,
+        earlier: Earlier | None = None,
     ) -> None:
+        self._earlier = earlier
         self.main: Broadcast = main or self
         self.goal: float | None = None  # the session's time, while only this track is replayed towards it
         self.viewers: list[Viewer] = []
@@ -95,7 +99,7 @@ class Broadcast:
         Call `resync` once the run has reached the moment to be shown.
         """
         self.present, self._present_descriptions = run, DescriptionStream(run)
-        self._present_routes = RouteStream(run)
+        self._present_routes = RouteStream(run, self._earlier)
         branch = self.branches.current
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
@@ -111,7 +115,7 @@ class Broadcast:
         self.run = run
         self.reader = TraceReader(run)
         self._descriptions = self._present_descriptions if run is self.present else DescriptionStream(run)
-        self._routes = self._present_routes if run is self.present else RouteStream(run)
+        self._routes = self._present_routes if run is self.present else RouteStream(run, self._earlier)
         self.meter = RadioMeter(run)
         self._inspector = Inspector(run, self.reader, self.meter)
         self.frames.replace_run(run, self.present)

@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from backend.live.streaming.viewer import Viewer
 from backend.live.wire.publications import Routes
 from engine.core.declare import NONE
+from engine.run.routes.facts import Earlier, RingFacts, RouteFacts
 from engine.run.routes.migrations import MigrationWatch, has_next_hops
-from engine.run.routes.subscriptions import SubscriptionWatch, table_layer
 from engine.run.run import Run
 
 NODES_PER_S = 800
@@ -15,12 +15,15 @@ _NOTHING = Routes(next_hops=None, ring=None).model_dump_json()
 
 
 class RouteStream:
-    """The observers of one run's routing entries, and the latest message that each viewer has."""
+    """The observers of one run's routing entries, and the latest message that each viewer has.
 
-    def __init__(self, run: Run) -> None:
-        self.run = run
+    For `earlier`, see `RouteFacts`.
+    """
+
+    def __init__(self, run: Run, earlier: Earlier | None = None) -> None:
+        self.run, self._earlier = run, earlier
         self._migrations: MigrationWatch | None = None
-        self._subscriptions: SubscriptionWatch | None = None
+        self._facts: RouteFacts | None = None
         self._sent: dict[Viewer, str] = {}
         self._due = 0.0
 
@@ -28,16 +31,17 @@ class RouteStream:
         """Start or stop recording, as these viewers need it. The compiled engine cannot be observed."""
         self._sent = {viewer: self._sent.get(viewer, _NOTHING) for viewer in viewers if viewer.wants_air}
         run = self.run
-        if not self._sent or run.simulation.compiled:
-            for watch in (self._migrations, self._subscriptions):
-                if watch is not None:
-                    watch.stop()
-            self._migrations = self._subscriptions = None
-            return
-        if self._migrations is None and has_next_hops(run.protocol):
+        is_watched = bool(self._sent) and not run.simulation.compiled
+        if self._facts is not None and (not self._sent or self._facts.is_watching != is_watched):
+            self._facts.stop()
+            self._facts = None
+        if self._migrations is not None and not is_watched:
+            self._migrations.stop()
+            self._migrations = None
+        if self._migrations is None and is_watched and has_next_hops(run.protocol):
             self._migrations = MigrationWatch(run)
-        if self._subscriptions is None and (layer := table_layer(run.protocol)) is not None:
-            self._subscriptions = SubscriptionWatch(run, layer)
+        if self._facts is None and self._sent:
+            self._facts = RouteFacts(run, self._earlier)
 
     def forget(self) -> None:
         """Note that the viewers have discarded their message, as they do after a jump in time."""
@@ -67,7 +71,5 @@ class RouteStream:
         network = self.run.network
         wanted = network.index(towards) if towards is not None and towards in network else NONE
         next_hops = self._migrations.next_hops(wanted) if self._migrations else None
-        ring = self._subscriptions.entries(channel) if self._subscriptions else None
-        if next_hops is None and ring is None:
-            return _NOTHING
-        return Routes.model_construct(next_hops=next_hops, ring=ring).model_dump_json()
+        facts = self._facts.described(channel) if self._facts else RingFacts()
+        return Routes.model_construct(next_hops=next_hops, **facts._asdict()).model_dump_json()

@@ -38,6 +38,8 @@ LAST_S = 1.0
 """The virtual time at the end of a fast-forward that the interpreted engine simulates instead of the compiled engine."""
 STEPS = 10_000
 """About this many events are simulated one by one to reach a certain event."""
+SHORT_EVENTS = 100_000
+"""A replay of up to this number of events is short enough to run between two slices of a session."""
 LONG_EVENTS, SPEED_UP = 200_000, 20.0
 """A replay of `LONG_EVENTS` events or more uses the compiled engine, unless that must cover `SPEED_UP` times the time."""
 
@@ -155,6 +157,14 @@ class Snapshots:
         saved = None if snapshot is None else zlib.decompress(snapshot.data)
         judged |= self.engine == "compiled"  # it may leave a snapshot
         return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
+
+    def shortly_before(self, run: Run, t: float) -> Run | None:
+        """Return an unjudged run at or before time t, unless it needs over `SHORT_EVENTS` events to catch up with `run`."""
+        snapshot = self.nearest(run.scenario, t)
+        if run.events - (0 if snapshot is None else snapshot.events) > SHORT_EVENTS:
+            return None
+        saved = None if snapshot is None else zlib.decompress(snapshot.data)
+        return Run(run.scenario, trace="none", drawn=False, judged=False, saved=saved)
 
     def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
         """Return a run that is shortly before engine event number `events`, or at it, for the caller to step to that event.

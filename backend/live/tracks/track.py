@@ -60,8 +60,16 @@ class Track:
         settings, first = shared.settings, shared.first_command
         self.branches = Branches(Branch(run.scenario, run.now, first, curves=start.curves))
         stored_branches.restore(self.branches, start.branches)
-        self.broadcast = Broadcast(run, shared.playback, self.branches, first, start.expected_digest, main)
         self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), first, run, settings.undo_nodes)
+        self.broadcast = Broadcast(
+            run,
+            shared.playback,
+            self.branches,
+            first,
+            start.expected_digest,
+            main,
+            self.snapshots.shortly_before,
+        )
         if run.now > 0.0:
             self.snapshots.played(START_S)
         self.slices = Slices(settings.slice_s, shared.load)

@@ -1,28 +1,17 @@
-"""Describes the next subscriber that each ring position stores, and records which entries a new subscription changes.
-
-The entries are read from the table that the protocol declares for the inspector: its first column of the kind `position`
-is the next subscriber, and its second is the candidate. They are what the nodes believe, so they stay true after a fault.
-"""
+"""Records which routing entries a new subscription changes, and which messages announce it."""
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass, field
 
-from engine.core.declare import NONE, Layer, ProtocolSpec
+from engine.core.declare import NONE, Layer
 from engine.run import views
-from engine.run.routes.types import Announcement, ChangedEntry, NewSubscription, RingEntries, RingEntry
+from engine.run.routes.entries import entries_at, roots_of, working
+from engine.run.routes.types import Announcement, ChangedEntry, NewSubscription, RingEntry
 from engine.run.rule_watch import RuleWatch
 from engine.run.run import Run
 
 TOGETHER_S = 0.5
 """Subscriptions within this time, such as those of one click, are described together."""
-
-
-def table_layer(spec: ProtocolSpec) -> Layer | None:
-    """Return the layer with the routing table if the protocol declares a ring and subscriptions, or else None."""
-    if "ring" not in spec.overlays or "wants" not in spec.overlays.get("subscriptions", {}):
-        return None
-    return next((layer for layer in spec.layers if layer.table is not None), None)
 
 
 @dataclass
@@ -57,33 +46,9 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
             elif kind in self._kinds:
                 self.wrap(kind, self._announce, always=False)
 
-    def _entries(self, v: int, channel: int) -> list[RingEntry]:
-        """Return v's entries, without judging them."""
-        assert self._layer.table is not None
-        found = []
-        # The table of an edited protocol may be faulty. It then has no picture, but the run goes on.
-        with suppress(Exception):
-            table = self._layer.table(self.sim.st, v, channel, self.sim.now)
-            columns = [k for k, (_, kind) in enumerate(table["columns"]) if kind == "position"]
-            for key, position, cells in table["rows"] if columns else ():
-                values = [NONE if cells[k] is None else int(cells[k]) for k in columns] + [NONE]
-                found.append(
-                    RingEntry(
-                        node=v,
-                        key=key,
-                        position=position,
-                        next=values[0],
-                        candidate=values[1],
-                        is_wrong=False,
-                    )
-                )
-        return found
-
     def _next(self, nodes: list[int], channel: int) -> dict[tuple[int, int], int]:
-        return {(v, one["position"]): one["next"] for v in nodes for one in self._entries(v, channel)}
-
-    def _working(self) -> list[int]:
-        return [v for v, alive in enumerate(self.sim.alive) if alive]
+        entries = (one for v in nodes for one in entries_at(self.simulation, self._layer, v, channel))
+        return {(one["node"], one["position"]): one["next"] for one in entries}
 
     def _wants(self, v: int) -> int:
         return int((self.simulation.overlay("subscriptions", "wants") or [])[v])
@@ -102,7 +67,10 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
             or sim.now - latest.first_t > TOGETHER_S
         ):
             self.causes.clear()
-            positions, before = views.positions(self.simulation), self._next(self._working(), channel)
+            positions, before = (
+                views.positions(self.simulation),
+                self._next(working(self.simulation), channel),
+            )
             latest = self._latest = _Subscription(sim.now, sim.now, channel, published, positions, before)
         latest.t = sim.now
         latest.nodes += [v] * (v not in latest.nodes)
@@ -140,9 +108,16 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
             self.causes.clear()
         return self._latest
 
-    def _described(self, subscription: _Subscription, entries: list[RingEntry]) -> NewSubscription:
-        roots = self.simulation.overlay("tree", "root") or [NONE] * self.sim.n
-        # Each partition numbers its own ring.
+    def channel(self) -> int:
+        """Return the channel of the subscriptions that are described, or NONE."""
+        latest = self._current()
+        return NONE if latest is None else latest.channel
+
+    def described(self, channel: int, entries: list[RingEntry]) -> NewSubscription | None:
+        """Describe the latest subscriptions if they are for this channel, whose `entries` are given."""
+        if (subscription := self._current()) is None or subscription.channel != channel:
+            return None
+        roots = roots_of(self.simulation)
         own = {(roots[v], p) for v in subscription.nodes for p in subscription.positions[v]}
         differing = [
             (one, before)
@@ -173,20 +148,3 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
             "other_changes": len(differing) - len(changed),
             "announcement": announcement,
         }
-
-    def entries(self, wanted: str | None) -> RingEntries | None:
-        """Describe the entries for the channel `wanted`, or else for the channel of a new subscription, if there is one."""
-        simulation, latest, names = self.simulation, self._current(), self.simulation.topics.names
-        channel = names.index(wanted) if wanted in names else latest.channel if latest else NONE
-        if channel == NONE:
-            return None
-        simulation.truth()
-        entries = []
-        for v in self._working():
-            own = self._entries(v, channel)
-            wrong = simulation.wrong_entries(self._layer, v, channel, [one["key"] for one in own])
-            for one, is_wrong in zip(own, wrong, strict=True):
-                one["is_wrong"] = is_wrong
-            entries += own
-        subscription = self._described(latest, entries) if latest and latest.channel == channel else None
-        return {"channel": names[channel], "entries": entries, "subscription": subscription}

@@ -7,8 +7,9 @@ import pytest
 
 from backend.demos.show import SHOW
 from engine.run import views
+from engine.run.routes.entries import entries_at, table_layer
+from engine.run.routes.facts import RouteFacts
 from engine.run.routes.migrations import MigrationWatch
-from engine.run.routes.subscriptions import SubscriptionWatch, table_layer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -22,7 +23,7 @@ def command(t, do, node, **more):
 def ring_run(protocol, topology, events, **params):
     document = {"version": 1, "seed": 1, "topology": topology, "events": events, "duration_s": 400}
     run = Run(load_scenario(document | {"protocol": {"name": protocol, "params": params}}))
-    return run, SubscriptionWatch(run, table_layer(run.protocol))
+    return run, RouteFacts(run)
 
 
 def fig_4(protocol="psvr", *events):
@@ -62,7 +63,7 @@ def test_a_migration_turns_the_hops_from_the_new_to_the_old_parent_and_stored_pu
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "ringps"])
 def test_a_new_subscriber_in_figure_4_takes_over_the_positions_from_the_previous_subscriber_on(protocol):
     run, watch = fig_4(protocol)
-    found = watch.entries(None)["subscription"]
+    found = watch.described().ring["subscription"]
     assert sorted((one["position"], one["before"]) for one in found["changed"]) == [
         (p, 16) for p in range(5, 10)
     ]
@@ -90,7 +91,7 @@ def test_on_a_random_network_exactly_the_positions_before_the_new_subscriber_cha
         return next(q for q in ahead if owner[q] in subscribers - {owner[p]})
 
     old, new = ({p: following(p, who) for p in owner} for who in ({"v3", "v8"}, {"v3", "v8", "v11"}))
-    found = watch.entries(None)
+    found = watch.described().ring
     assert {one["position"]: one["next"] for one in found["entries"]} == new
     changed = {one["position"]: one["before"] for one in found["subscription"]["changed"]}
     assert changed == {p: old[p] for p in owner if old[p] != new[p]} != {}
@@ -106,20 +107,20 @@ def test_on_a_random_network_exactly_the_positions_before_the_new_subscriber_cha
 )
 def test_a_subscription_is_described_only_until_a_publication_its_end_or_a_change_of_the_ring(event):
     run, watch = fig_4("psvr", event)
-    assert watch.entries(None) is not None
+    assert watch.described().ring is not None
     run.advance(40.5)
-    assert watch.entries(None) is None
+    assert watch.described("news").ring["subscription"] is None
 
 
 def test_an_entry_for_a_subscriber_that_has_left_is_wrong_and_gets_the_next_subscriber_as_its_candidate():
     run, watch = fig_4("psvr", command(40, "unsubscribe", "n10"))
     run.advance(41)
-    wrong = [one for one in watch.entries("news")["entries"] if one["is_wrong"]]
+    wrong = [one for one in watch.described("news").ring["entries"] if one["is_wrong"]]
     assert sorted((one["position"], one["next"]) for one in wrong) == [(p, 10) for p in range(5, 10)]
     states = []
     for t in range(41, 43 + int(run.params["forget_s"] + run.params["clean_s"])):
         run.advance(t)
-        [entry] = [one for one in watch.entries("news")["entries"] if one["position"] == 7]
+        [entry] = [one for one in watch.described("news").ring["entries"] if one["position"] == 7]
         states.append((entry["next"], entry["candidate"], entry["is_wrong"]))
     assert list(dict.fromkeys(states))[-2:] == [(10, 16, True), (16, -1, False)]
 
@@ -131,9 +132,6 @@ def test_stopping_restores_the_rules():
     assert [rule.__name__ for rule in run.simulation.sim.handlers] == [rule.__name__ for rule in rules]
 
 
-def test_a_table_that_raises_an_error_does_not_stop_the_watched_run():
-    run, watch = ring_run("psvr", FIG_4, [command(24, "subscribe", "n2")], root="X")
-    watch.stop()
-    watch = SubscriptionWatch(run, replace(table_layer(run.protocol), table=lambda *_: 1 / 0))
-    run.advance(25)
-    assert watch.entries("news")["entries"] == []
+def test_a_table_that_raises_an_error_has_no_entries():
+    run, _ = fig_4()
+    assert entries_at(run.simulation, replace(table_layer(run.protocol), table=lambda *_: 1 / 0), 0, 0) == []
