@@ -82,7 +82,10 @@ describe.each([
 
   it('has every map and every word', () => {
     const { title, text, facts, legend, panels, air } = contents
-    expect(boxes.filter((box) => !box.text)).toHaveLength(panels.length + Math.sign(air.size.height))
+    const charts = panels.filter(({ chart }) => chart.size.height)
+    expect(boxes.filter((box) => !box.text)).toHaveLength(
+      charts.length + panels.length + Math.sign(air.size.height),
+    )
     const written = boxes.map((box) => box.text.replaceAll(' ', '')).join('')
     const headings = panels.map(({ heading }) => heading?.title ?? '')
     for (const words of [title + text, facts, legend.map(([, label]) => label).join(''), ...headings])
