@@ -17,3 +17,12 @@ export function hasRepair({ state, hunting }: Pick<Run, 'state' | 'hunting'>): b
   const hasRelapsed = steps ? reading?.phase === 'relapse' || steps.relapses > 0 : false
   return !hunting && (reading?.kind === 'fault' || hasRelapsed)
 }
+
+/** Whether the latest episode began with an unsubscription, or includes one. */
+export const hasLeft = ({ summary, routes }: Pick<Run, 'summary' | 'routes'>): boolean =>
+  summary?.stopwatch.kind === 'subscription' &&
+  (summary.stopwatch.cause?.spreads === 'Unsubscription' || Boolean(routes?.unsubscription))
+
+/** Whether a single run has a chart beside its story. */
+export const hasChart = (run: Pick<Run, 'state' | 'hunting' | 'summary' | 'routes'>): boolean =>
+  hasRepair(run) || (!run.hunting && hasLeft(run))

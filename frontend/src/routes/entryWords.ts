@@ -1,6 +1,5 @@
 /** Words the entries of a ring, and what a new subscription has changed. */
 import { clauseOf } from '../story/deeds'
-import { latestDeed } from '../story/plot'
 import type { Scene, Story } from '../story/scene'
 import { plainText, say, sentence, type Words } from '../story/words'
 import { andList, called, capitalise, count, plural } from '../util/format'
@@ -102,20 +101,15 @@ export function costText(
 export function withSubscription(story: Story, scene: Scene, world: Named, entries: Entries): Story {
   const { subscription } = entries.ring
   const { main, status } = story
-  const deed = latestDeed(scene)
-  if (!subscription?.changed.length || deed?.events[0].do !== 'subscribe' || main.missed) return story
+  const [deed, other] = main.deeds ?? []
+  if (!subscription?.changed.length || deed?.events[0].do !== 'subscribe' || other) return story
   const ids = subscription.nodes.map((v) => world.ids[v])
-  const isTold = /^(deed|healed) /.test(main.key) && !main.helped
-  if (!isTold || !deed.events.every(({ node }) => node === undefined || ids.includes(node))) return story
+  if (!deed.events.every(({ node }) => node === undefined || ids.includes(node))) return story
   const text = costText(entries, subscription)
   const state = `${status.lead} ${status.text}`.trim()
   if (ids.length > 1)
     return { main, status: status.lead ? status : { ...status, text, details: [state, ...status.details] } }
   const clause = say`${clauseOf(deed, scene.name)}, and ${deed.own ? 'it ' : ''}took over ${takenOver(world, entries, subscription)}`
-  const details = [
-    ...(main.key.startsWith('healed') ? [plainText(main.words)] : []),
-    state,
-    ...status.details,
-  ]
+  const details = [state, ...status.details]
   return { main: { ...main, words: sentence(clause) }, status: { ...status, text, details } }
 }

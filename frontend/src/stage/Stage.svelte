@@ -5,7 +5,7 @@
 <script lang="ts">
   import Cards from '../cards/Cards.svelte'
   import Introduction from '../guide/Introduction.svelte'
-  import { hasRepair } from '../repair/hasRepair'
+  import { hasChart, hasRepair } from '../repair/hasRepair'
   import RepairChart from '../repair/RepairChart.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -55,7 +55,7 @@
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
   const repairs = $derived(
-    hasRepair(run) &&
+    hasChart(run) &&
       !explains &&
       tells &&
       !comparison.compares &&

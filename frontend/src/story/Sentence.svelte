@@ -13,6 +13,8 @@
 
   /** Only a small network has names inside its nodes. */
   const [MOST_NODES, MOST_LETTERS] = [40, 2]
+  /** A line must not break between a number and its unit. */
+  const QUANTITY = /(\d[\d.,]* (?:%|(?:m?s|min|h)\b))/
 
   /** Returns the CSS classes for a node's roles as subscriber and root. */
   function roleOf(id: string): string[] {
@@ -24,7 +26,9 @@
 </script>
 
 {#each words as part, k (k)}
-  {#if typeof part === 'string'}{part}{:else if run.world.n <= MOST_NODES && part.name.length <= MOST_LETTERS}<span
+  {#if typeof part === 'string'}{#each part.split(QUANTITY) as text, i (i)}{#if i % 2}<span class="quantity">
+          {text}
+        </span>{:else}{text}{/if}{/each}{:else if run.world.n <= MOST_NODES && part.name.length <= MOST_LETTERS}<span
       class={{ aloud: !isAmbiguous(part.name) }}
     >
       {part.noun}
@@ -45,6 +49,9 @@
     text-align: center;
     white-space: nowrap;
     vertical-align: 0.08em;
+  }
+  .quantity {
+    white-space: nowrap;
   }
   .root {
     border-radius: 3px;

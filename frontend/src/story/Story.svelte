@@ -1,6 +1,6 @@
 <!--
-  Shows the story line. After a fault, it has three places of fixed size: the fault, the current step and the latest
-  publication. Otherwise it has one sentence about the run, and a second line with the state of the layers. Notices and
+  Shows the story line. Beside a chart, it has three places of fixed size: the event, the current step and the latest
+  publication. Otherwise it has the most important statement, and a second line with the state of the layers. Notices and
   hints replace the text about the layers while they last, so they never change the height of the row.
 -->
 <script lang="ts">
@@ -25,7 +25,6 @@
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
-  import { withCauseOfDuplicates } from './duplicates.svelte'
   import { fitSentence } from './fit'
   import MissingParts from './MissingParts.svelte'
   import NobodySubscribes from './NobodySubscribes.svelte'
@@ -50,7 +49,7 @@
   const BEFORE_S = 1
 
   let comparing = $state.raw<Comparing | null>(null)
-  const latest = withCauseOfDuplicates(watchStory(() => (comparison.compares ? comparing : null)))
+  const latest = watchStory(() => (comparison.compares ? comparing : null))
   /** The story that is frozen while the pointer is on a button, because changing words would move the button away. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -129,6 +128,12 @@
 <!-- A click on a timer or a publication opens another view, so the form closes the panel. -->
 {#snippet chart()}<form method="dialog" style:width="100%"><RepairChart of={run} /></form>{/snippet}
 
+{#snippet headline({ words, verdict }: Story['main'])}
+  <Sentence {words} />{#if verdict}{' '}<span class={verdict.tone} data-verdict={verdict.tone}>
+      <Sentence words={[verdict.text]} />
+    </span>{/if}{#if verdict?.caveat}{' '}<small>{verdict.caveat}</small>{/if}
+{/snippet}
+
 {#snippet note({ glyph, lead, text, details, link }: Status, testid: string)}
   {const more = $derived(holdsChart && testid === 'status' ? chart : undefined)}
   <Note glyph={story?.places ? null : glyph} {details} {more} data-testid={testid}>
@@ -174,19 +179,14 @@
   onclick={release}
 >
   {#if story?.main.symbol}
-    {const { symbol, words, verdict } = $derived(story.main)}
     <p class="main fixed" title={headlineText(story.main)}>
-      <span class="symbol"><GlyphIcon name={signOf(symbol)} size={16} /></span>
-      <span class="words" data-testid="sentence">
-        <Sentence {words} />
-        {#if verdict}<span class={verdict.tone}>{verdict.text}</span>{/if}
-        {#if verdict?.caveat}<small>{verdict.caveat}</small>{/if}
-      </span>
+      <span class="symbol"><GlyphIcon name={signOf(story.main.symbol)} size={16} /></span>
+      <span class="words" data-testid="sentence">{@render headline(story.main)}</span>
     </p>
   {:else}
     <p class="main" {@attach fitSentence}>
       {#if story}
-        <span data-testid="sentence"><Sentence words={story.main.words} /></span>
+        <span data-testid="sentence">{@render headline(story.main)}</span>
         {#if story.main.link}
           <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
         {/if}

@@ -2,7 +2,7 @@
 import { isWrong } from '../run/measures/headline'
 import { andList } from '../util/format'
 import { timeText } from '../util/timeText'
-import { canHeal, healedOf, willHeal, type Fault, type Healed } from './faultHeadline'
+import { canHeal, healedOf, willHeal, type Healed, type LatestEvent } from './latestEvent'
 import { INSTANT_S } from './plot'
 import type { ComparedRun, Status, Verdict } from './scene'
 import { joined } from './status'
@@ -11,9 +11,11 @@ const commaList = (parts: readonly string[]): string =>
   parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts.join('')
 
 /** The course of a fault that takes time, such as a loss burst or a fault storm. */
-interface Course extends Pick<Fault, 'isEarlier'> {
+interface Course extends Pick<LatestEvent, 'isEarlier'> {
   lasts: boolean
 }
+
+const OPEN: [verb: string, rest: string] = ['has not healed yet', '']
 
 /** Returns the verb for a run's recovery and the rest of its clause. A run with unjudged layers never "heals". */
 function outcomeOf(
@@ -24,7 +26,7 @@ function outcomeOf(
   if (facts.stopped) return ['has stopped', '']
   if (facts.summary.stopwatch.phase === 'unjudged') return ['is not checked', '']
   if (facts.summary.judgedUpTo) return [isWrong(facts) ? 'has errors' : 'is only partly checked', '']
-  if (!healed) return [`has not healed${willHeal(facts, lasts) ? ' yet' : ''}`, '']
+  if (!healed) return willHeal(facts, lasts) ? OPEN : ['has not healed', '']
   if (lasts) return ['has no errors at the moment', '']
   if (healed.took_s < INSTANT_S) return ['had nothing to repair', isEarlier ? 'after the last fault' : '']
   return [
@@ -44,7 +46,7 @@ export function comparedVerdict(runs: readonly ComparedRun[], course: Course): V
     joined(runs[k]?.title ?? '', !(rest && outcomes[k - 1]?.[0] === verb) && verb, rest),
   )
   const times = runs.map((run) => (course.lasts ? null : timeOf(run)))
-  const isOpen = outcomes.every(([verb]) => verb === 'has not healed yet')
+  const isOpen = outcomes.every((outcome) => outcome === OPEN)
   return {
     text: isOpen ? `${runs.length > 2 ? 'No' : 'Neither'} run has healed yet.` : `${commaList(clauses)}.`,
     tone: times.every(Boolean) ? 'correct' : runs.some(({ facts }) => isWrong(facts)) ? 'wrong' : 'plain',

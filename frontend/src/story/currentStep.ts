@@ -1,19 +1,23 @@
-/** Words the second place of the story after a fault: the step that is running and its nodes, or the longest step. */
+/** Words the story's second statement: the step that is running and its nodes, or that all nodes are correct. */
 import { isWrong } from '../run/measures/headline'
 import { layerOf } from '../run/measures/healing'
-import { andList, capitalise, count, ordinal, placeCalled, plural } from '../util/format'
+import { andList, capitalise, count, ordinal, plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
-import { clauseOf, clausesOf } from './deeds'
-import { faultTime, healedOf, type Fault } from './faultHeadline'
+import { clauseOf, clausesOf, linkText } from './deeds'
+import { healedOf, type LatestEvent } from './latestEvent'
 import { deedsBetween, INSTANT_S, latestDeed } from './plot'
 import type { Repair, Scene, Status } from './scene'
-import { allCorrect, doubtOf, hasTree, have, joined, uncheckedState, withCircumstances } from './status'
+import { are, doubtOf, have, joined, partlyCorrect, share, uncheckedState } from './status'
+import { withOldEntries } from './unsubscription'
 import { plainText, sentence } from './words'
 
 const MOST_NAMED = 4
 const MOST_LINKS = 2
 const LOSSES = new Set(['set-loss', 'loss-burst'])
+
+/** Returns whether the protocol builds a spanning tree. A tree of brokers with clients does not span the network. */
+const hasTree = ({ protocol: { overlays } }: Scene): boolean => 'tree' in overlays && !('brokers' in overlays)
 
 /** Names the nodes that are wrong in the current step, or counts them. */
 function whoOf({ facts, name }: Scene, ids: readonly string[]): string {
@@ -22,18 +26,21 @@ function whoOf({ facts, name }: Scene, ids: readonly string[]): string {
 }
 
 /** Says how the nodes are wrong in the layer with this index. They need not know it, so this does not say what they do. */
-function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: number): string {
+function howWrong(scene: Scene, event: LatestEvent, layer: number): string {
+  const { steps, wrong } = scene.repair
   const { summary, outlook } = scene.facts
   const { name = '', title = '' } = summary.layers[layer] ?? {}
   if (!wrong.length) return ''
   const who = `${whoOf(scene, wrong)} ${have(wrong.length)}`
-  const spreads = scene.topic === 'spreading' && summary.stopwatch.cause?.spreads
-  if (spreads) return `${who} yet to learn of the ${spreads.toLowerCase()}.`
-  const commands = fault.deeds.map(({ events }) => events[0].do)
+  const isStarting = summary.stopwatch.phase === 'growing'
+  if (isStarting && hasTree(scene) && summary.joined < summary.alive)
+    return `${count(summary.joined)} of ${plural(summary.alive, 'node')} ${have(summary.joined)} found ${summary.parts.length > 1 ? 'a' : 'the'} root.`
+  const commands = event.deeds.map(({ events }) => events[0].do)
   // Only directly after a change of links were the wrong values right before.
   const wereRight =
     outlook?.damage.join() === 'links' &&
     summary.stopwatch.phase === 'healing' &&
+    summary.stopwatch.kind === 'fault' &&
     !steps?.returned &&
     !steps?.was_wrong &&
     !commands.some((command) => LOSSES.has(command))
@@ -49,11 +56,13 @@ function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: n
   if (builds('tree')) return `${who} a wrong view of the tree.`
   if (builds('ring')) return `${who} yet to learn the ${wereRight ? 'new ' : ''}positions on the ring.`
   const isTop = layer === summary.layers.length - 1 && !summary.judgedUpTo
-  if (isTop && scene.protocol.services.includes('subscribe')) return `${who} wrong routes.`
+  if (isTop && scene.protocol.services.includes('subscribe'))
+    return `${who} ${isStarting ? 'incomplete' : 'wrong'} routes.`
   return `${who} wrong values in the layer ${title}.`
 }
 
-const wasWrong = ({ moment }: Fault): string => `The network was already wrong at ${moment ?? 'the fault'}.`
+const wasWrong = ({ moment }: LatestEvent): string =>
+  `The network was already wrong at ${moment ?? 'the fault'}.`
 
 /** Says which relapse this is, and that the healing time stands. */
 function relapseText({ facts }: Scene, steps: RepairSteps): string {
@@ -66,19 +75,19 @@ function relapseText({ facts }: Scene, steps: RepairSteps): string {
   return `This is the ${ordinal(Math.max(1, steps.relapses))} relapse since ${since}.`
 }
 
-function whileWrong(scene: Scene, repair: Repair, fault: Fault): Status {
-  const { steps, phrases } = repair
+function whileWrong(scene: Scene, event: LatestEvent): Status {
+  const { steps, phrases } = scene.repair
   const { text: doubt, details } = doubtOf(scene)
   const layer = steps?.current ?? null
   if (!steps) return { glyph: 'wrong', lead: 'Some nodes are wrong', text: doubt, details }
   if (layer === null) return { glyph: 'unchecked', lead: 'The layers are being checked', text: '', details }
   const phrase = phrases[layer]?.phrase ?? scene.facts.summary.layers[layer]?.title ?? ''
-  const isRelapse = scene.facts.summary.stopwatch.phase === 'relapse'
+  const { phase, kind } = scene.facts.summary.stopwatch
   const step = `${steps.returned ? 'Back at step' : 'Step'} ${layer + 1} of ${scene.facts.summary.layers.length}`
   const text = joined(
-    howWrong(scene, repair, fault, layer),
-    isRelapse ? relapseText(scene, steps) : doubt,
-    steps.was_wrong && steps.correct_since_s === null && wasWrong(fault),
+    howWrong(scene, event, layer),
+    phase === 'relapse' && kind !== 'subscription' ? relapseText(scene, steps) : doubt,
+    steps.was_wrong && steps.correct_since_s === null && wasWrong(event),
   )
   return { glyph: 'wrong', lead: `${step}: ${phrase}`, text, details }
 }
@@ -99,53 +108,56 @@ function longestStep({ steps, phrases }: Repair): string {
   )
 }
 
-function whileCorrect(scene: Scene, repair: Repair, fault: Fault): Status {
+/** Says how the network has recovered. The steps are numbered as in the chart. */
+function recoveryText(scene: Scene, event: LatestEvent): string {
   const { summary, outlook } = scene.facts
-  const { steps } = repair
-  const { glyph, text: state } = allCorrect(scene)
+  const { steps } = scene.repair
+  if (!steps || !scene.hasChart || summary.stopwatch.kind === 'subscription') return ''
   const hasHealed = (healedOf(scene.facts, steps)?.took_s ?? 0) >= INSTANT_S && !summary.judgedUpTo
-  const links = scene.newTreeLinks.map((ends) => placeCalled(ends.map(scene.name)))
+  const links =
+    hasHealed && hasTree(scene) ? scene.newTreeLinks.map((ends) => linkText(ends, scene.name)) : []
   const isLucky = hasHealed && outlook?.state === 'unpromised' && summary.stopwatch.cause?.effect === 'fault'
-  const text = joined(
-    summary.judgedUpTo !== undefined && state,
-    longestStep(repair),
-    hasHealed &&
-      links.length > 0 &&
+  return joined(
+    longestStep(scene.repair),
+    links.length > 0 &&
       links.length <= MOST_LINKS &&
-      hasTree(scene) &&
-      `The tree now uses ${andList(links)}.`,
+      `The tree now uses the link${links.length > 1 ? 's' : ''} ${andList(links)}.`,
     isLucky &&
       (summary.stopwatch.more
         ? 'This protocol does not promise to heal by itself.'
         : 'It has healed, although this protocol does not promise that.'),
-    Boolean(steps?.was_wrong) && wasWrong(fault),
-    steps !== null &&
-      steps.relapses > 0 &&
-      `${plural(steps.relapses, 'relapse has', 'relapses have')} followed.`,
+    steps.was_wrong && wasWrong(event),
+    steps.relapses > 0 && `${plural(steps.relapses, 'relapse has', 'relapses have')} followed.`,
   )
-  const lead = summary.judgedUpTo ? 'The checked layers are correct' : state.slice(0, -1)
-  return { glyph: glyph === 'forwards' ? 'ok' : glyph, lead, text, details: [] }
 }
 
-/** Returns the second place. Its `lead` is its title. */
-export function stepOf(scene: Scene, repair: Repair, fault: Fault): Status {
+function whileCorrect(scene: Scene, event: LatestEvent): Status {
+  const { alive, judgedUpTo } = scene.facts.summary
+  const text = joined(judgedUpTo !== undefined && partlyCorrect(scene), recoveryText(scene, event))
+  if (judgedUpTo) return { glyph: 'unchecked', lead: 'The checked layers are correct', text, details: [] }
+  const noun = scene.failed ? 'working node' : 'node'
+  return { glyph: 'ok', lead: `${share(alive, alive, noun)} ${are(alive)} correct`, text, details: [] }
+}
+
+/** Returns the second statement. Its `lead` is its title. */
+export function stepOf(scene: Scene, event: LatestEvent): Status {
+  const { summary } = scene.facts
   const unchecked = uncheckedState(scene)
   const state: Status = unchecked
     ? { lead: 'The layers are not checked now', details: [], ...unchecked }
-    : isWrong(scene.facts)
-      ? whileWrong(scene, repair, fault)
-      : whileCorrect(scene, repair, fault)
-  if (!scene.facts.summary.layers.length) state.lead = 'This protocol has no checked layers'
-  const at = faultTime(scene.facts, repair.steps)
-  // A subscription, or a command without effect, is no fault, but the viewer expects to read of it.
+    : withOldEntries(scene, (isWrong(scene.facts) ? whileWrong : whileCorrect)(scene, event))
+  if (!summary.layers.length && unchecked) state.lead = 'This protocol has no checked layers'
+  const at = scene.repair.from_s
+  if (!scene.hasChart) return state
+  // A command that opens no episode of its own is no event, but the viewer expects to read of it.
   const latest = latestDeed(scene)
-  const later = latest?.own && latest.t >= at && !fault.deeds.includes(latest) ? latest : undefined
-  const deeds = at ? deedsBetween(scene, Math.min(at, scene.facts.summary.stopwatch.unsettled_s), at) : []
-  const all = clausesOf(deeds, scene.name)
-  const isTold = !all || plainText(fault.words).startsWith(plainText(sentence(all)).slice(0, -1))
-  return withCircumstances(scene, {
+  const later = latest?.own && latest.t >= at && !event.deeds.includes(latest) ? latest : undefined
+  const deeds = at ? deedsBetween(scene, Math.min(at, summary.stopwatch.unsettled_s), at) : []
+  const isTold = !event.isShortened && deeds.every((deed) => event.deeds.includes(deed))
+  const all = isTold ? null : clausesOf(deeds, scene.name)
+  return {
     ...state,
     text: joined(state.text, later !== undefined && `Then ${plainText(clauseOf(later, scene.name))}.`),
-    details: [...(isTold ? [] : [plainText(sentence(all))]), ...state.details],
-  })
+    details: [...(all ? [plainText(sentence(all))] : []), ...state.details],
+  }
 }

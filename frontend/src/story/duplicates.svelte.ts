@@ -1,34 +1,28 @@
-/** Adds the copy that has caused a duplicate to the story's sentence. It needs no picture of the ring. */
+/** Finds the copy that has caused a duplicate, for the story's sentence. It needs no picture of the ring. */
 import { FAULTS, hasOneCause } from '../canvas/copies/faults'
-import { missedBy } from '../run/measures/misses'
 import { run } from '../run/run.svelte'
 import { followIntervals } from '../state/described.svelte'
-import type { Story } from './scene'
-import { nodeWords, plainText, say, type Words } from './words'
+import type { Publication } from '../wire/messages.gen'
+import type { Scene } from './scene'
+import { nodeWords, say, type Words } from './words'
 
 const node = (v: number): Words => nodeWords(run.world.ids[v] ?? '', (id) => run.name(id))
 
-/** Returns a getter for the story with the cause of the duplicates that it tells. Call it while a component is set up. */
-export function withCauseOfDuplicates(told: () => Story | null): () => Story | null {
-  const number = $derived.by(() => {
-    const about = told()?.main.about
-    // The sentence about a publication that was also missed tells only the miss.
-    return about?.duplicates && !missedBy(about).length && !run.hunting ? about.number : null
+/** Returns a getter for the cause of the duplicates of the publication `told`. Call it while a component is set up. */
+export function followDuplicates(told: () => Publication | undefined): () => Scene['duplicated'] {
+  // The story depends on the cause, so an effect passes its publication on.
+  let about = $state.raw<Publication>()
+  $effect(() => {
+    about = told()?.duplicates && !run.hunting ? told() : undefined
   })
-  const described = followIntervals(() => (number === null ? null : { shown: run, number }))
-  const story = $derived.by(() => {
-    const [plain, of] = [told(), described()]
+  const number = $derived(about?.number)
+  const described = followIntervals(() => (number === undefined ? null : { shown: run, number }))
+  return () => {
+    const of = described()
     const copy = of?.copies[of.ends.find(({ cause }) => cause >= 0)?.cause ?? -1]
-    if (!plain || !of || !copy?.fault) return plain
-    const cause = say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
-    const which = hasOneCause(of, plain.main.about?.duplicates ?? 0) ? '' : 'in part '
-    const publication = plain.places?.publication
-    if (publication) {
-      const text = `${publication.text.slice(0, -1)}, ${which}because ${plainText(cause)}.`
-      return { ...plain, places: { publication: { ...publication, text } } }
-    }
-    const words = say`${plain.main.words.slice(0, -1)}, ${which}because ${cause}.`
-    return { ...plain, main: { ...plain.main, words } }
-  })
-  return () => story
+    if (!about || !of || !copy?.fault) return null
+    const which = hasOneCause(of, about.duplicates) ? '' : 'in part '
+    const because = say`${which}because the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
+    return { number: about.number, because }
+  }
 }

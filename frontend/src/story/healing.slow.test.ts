@@ -32,9 +32,7 @@ const seen = variants.flatMap((variant) =>
     ),
   ),
 )
-const promising = seen.filter(
-  ({ main, story }) => main.endsWith(' yet.') || /^Healing|^Updating/.test(story.status.lead),
-)
+const promising = seen.filter(({ main }) => main.endsWith(' yet.'))
 
 describe('after each kind of fault', () => {
   it('the story is grammatical, and says "you" only of the viewer’s commands', () => {
@@ -43,9 +41,7 @@ describe('after each kind of fault', () => {
   })
 
   it('the network is said to have healed only while the engine finds no wrong variable', () => {
-    const healed = seen.filter(({ main }) =>
-      /Healed |were up to date|Up to date|[Cc]orrect again|were correct|Nothing to repair/.test(main),
-    )
+    const healed = seen.filter(({ story }) => story.main.verdict?.tone === 'correct')
     expect(healed.length).toBeGreaterThan(100)
     expect(healed.filter(({ isCorrect }) => !isCorrect)).toEqual([])
   })

@@ -64,7 +64,11 @@ export function publicationClause(p: Publication, name: Name, { own, earlier }: 
 }
 
 /** Returns sentences with the details that the clause leaves out. `hasFailed` tells whether a node is switched off now. */
-export function publicationDetails(p: Publication, hasFailed: (id: string) => boolean): string[] {
+export function publicationDetails(
+  p: Publication,
+  hasFailed: (id: string) => boolean,
+  { hasToldAway = false } = {},
+): string[] {
   const { arrived, kept } = outcomeOf(p)
   const failed = idsOf(p, { state: 'on-its-way', expected: true }).filter(hasFailed).length
   const [others, waiting] = [Object.keys(p.delivered).length - arrived, countOf(p, 'kept') - kept]
@@ -73,7 +77,9 @@ export function publicationDetails(p: Publication, hasFailed: (id: string) => bo
   return [
     failed && `${subscribers(failed)} failed before the publication arrived.`,
     kept && `The publication is kept for ${subscribers(kept)}.`,
-    away > waiting && `${subscribers(away)} ${away === 1 ? 'was' : 'were'} out of reach of the publication.`,
+    away > waiting &&
+      !hasToldAway &&
+      `${subscribers(away)} ${away === 1 ? 'was' : 'were'} out of reach of the publication.`,
     waiting && `The publication is kept for ${subscribers(waiting)} out of reach.`,
     others && `The publication also reached ${plural(others, 'other node')}.`,
     p.duplicates &&

@@ -3,12 +3,23 @@ import type { Comparing } from '../compare/firstDifference.svelte'
 import type { PeriodDeliveries } from '../repair/misses'
 import type { Facts, Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
-import type { LayerStep, Protocol, Publication, RepairSteps, RunState, Why } from '../wire/messages.gen'
+import type {
+  LayerStep,
+  LeaseRules,
+  Protocol,
+  Publication,
+  RepairSteps,
+  RunState,
+  Unsubscription,
+  Why,
+} from '../wire/messages.gen'
 import type { Deed } from './deeds'
 import type { Name, Words } from './words'
 
-/** What is known of the repair since the latest fault. */
+/** What is known of the recovery from the start, the latest fault or the latest change of subscriptions. */
 export interface Repair {
+  /** The time of that event. */
+  from_s: number
   /** null: no layer is judged. */
   steps: RepairSteps | null
   /** The step of each judged layer. */
@@ -18,6 +29,12 @@ export interface Repair {
   deliveries: PeriodDeliveries
   /** The share of frames that every link loses; 0: none, or the links differ. */
   loss: number
+}
+
+export interface Leaving extends Omit<Unsubscription, 'nodes'> {
+  ids: string[]
+  nextIds: string[]
+  leases: LeaseRules | null
 }
 
 export interface ComparedRun extends Pick<Repair, 'steps' | 'phrases'> {
@@ -52,8 +69,13 @@ export interface Scene {
   hasFailed(id: string): boolean
   /** The run has been paused since its latest command, so the layers have not been checked after it. */
   awaitsCheck: boolean
-  /** null: there has been no fault or relapse by the moment shown, or the fault is hidden. */
-  repair: Repair | null
+  repair: Repair
+  /** A chart stands beside the story, so each statement has its place. */
+  hasChart: boolean
+  /** The latest unsubscription, with the ids of its nodes and of the subscribers at which its old entries point now. */
+  leaving: Leaving | null
+  /** Why a publication has caused duplicates, as a clause. */
+  duplicated?: { number: number; because: Words } | null
   /** The links that the latest healing has added to the tree. */
   newTreeLinks: readonly (readonly string[])[]
   /** After a fault in a quiet run: the id of a publisher, and the command that publishes. */
@@ -83,8 +105,8 @@ export interface Verdict {
 /** A sentence, and where it leads. */
 export interface Told {
   words: Words
-  /** After a fault: its symbol, and the words that follow the sentence. */
-  symbol?: Glyph
+  /** Beside a chart: the symbol of the event. */
+  symbol?: Glyph | undefined
   verdict?: Verdict | null
   link?: Link | undefined
   /** Stays the same while only numbers change, so that a screen reader hears the sentence once. Empty: it is routine. */
@@ -93,10 +115,8 @@ export interface Told {
   asks?: number | undefined
   /** How many missed deliveries the sentence accounts for. */
   missed?: number
-  /** The sentence tells a healing that further commands may have brought about. */
-  helped?: boolean
-  /** A healing that has ended since, which the second line tells. */
-  healing?: Words
+  /** The deeds that the sentence names. */
+  deeds?: readonly Deed[]
   /** The publication that the sentence is about. */
   about?: Publication
 }
@@ -104,7 +124,7 @@ export interface Told {
 /** The second line. */
 export interface Status {
   glyph: Glyph | 'info'
-  /** The title of a place, or a warning that comes first, such as "Starting for 2.0 s."; empty: none. */
+  /** The title of a place, or a warning that comes first, such as the step that is running; empty: none. */
   lead: string
   text: string
   /** Further sentences, which are shown on request. */
@@ -115,7 +135,7 @@ export interface Status {
 export interface Story {
   main: Told
   status: Status
-  /** After a fault in a single run, `status` is the current step, and this is the latest publication. */
+  /** Beside the chart of a single run, `status` is the current step, and this is the latest publication. */
   places?: { publication: Status | null }
   /** While a past moment is shown: how long before the present it lies. */
   past?: string

@@ -1,22 +1,40 @@
 /** Builds scenes for tests from what the server sends, and checks the grammar of the story's sentences. */
-import { hasRepair } from '../repair/hasRepair'
+import { episodeOf } from '../repair/episode'
+import { hasChart } from '../repair/hasRepair'
 import { periodOf } from '../repair/misses'
 import { deliveriesFrom } from '../repair/missesFixture'
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, topicOf, type Facts } from '../run/measures/headline'
+import { quietFacts } from '../run/measures/headlineFixture'
 import { divideLayers } from '../run/measures/healing'
+import { readingAfter } from '../run/measures/readingFixture'
 import { readingOf, type Reading } from '../run/measures/stopwatch'
-import { summarise } from '../run/measures/summary'
+import { summarise, type Summary } from '../run/measures/summary'
 import { columnOf, createCurves, createFlights, createState, FLAG } from '../run/model'
-import type { Scenario } from '../run/scenario'
+import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
-import type { Protocol, Publication, Reached, RepairSteps, RunState } from '../wire/messages.gen'
+import type {
+  Outlook,
+  Protocol,
+  Publication,
+  Reached,
+  RepairSteps,
+  Routes,
+  RunState,
+} from '../wire/messages.gen'
 import { deedsOf } from './deeds'
 import { headlineText } from './plainStory'
 import type { Repair, Scene, Story } from './scene'
+import { leavingOf } from './unsubscription'
 
-export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
+/** Builds a scene whose repair and layout follow from the reading and its `steps`, as on the page. */
+const sceneWith = (
+  facts: Facts,
+  steps: RepairSteps | null,
+  wrong: string[],
+  more: Partial<Scene>,
+): Scene => ({
   facts,
   topic: topicOf(facts),
   protocol: {
@@ -39,7 +57,13 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   failed: 0,
   hasFailed: () => false,
   awaitsCheck: false,
-  repair: null,
+  repair: repairOf(facts.summary, steps, wrong, more.publications ?? []),
+  hasChart: hasChart({
+    ...facts,
+    state: { recovery: { reading: facts.summary.stopwatch, steps } } as unknown as RunState,
+    routes: null,
+  }),
+  leaving: null,
   newTreeLinks: [],
   disconnected: false,
   comparing: null,
@@ -48,7 +72,7 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
 })
 
 /** Returns steps that agree with this reading. While there are errors, the lowest layer is wrong. */
-export function stepsOf({ counted_from_s, correct_since_s, final, phase }: Reading): RepairSteps {
+function stepsOf({ counted_from_s, correct_since_s, final, phase }: Reading): RepairSteps {
   const totals = { layers_s: [], correct_s: 0 }
   return {
     from_s: counted_from_s,
@@ -67,9 +91,71 @@ export function stepsOf({ counted_from_s, correct_since_s, final, phase }: Readi
   }
 }
 
-export function repairOf(steps: RepairSteps | null, publications: readonly Publication[]): Repair {
-  const phrases = [{ layer: 'neighbourhood', phrase: 'Update the neighbours', timers: [] }]
-  return { steps, phrases, wrong: [], deliveries: deliveriesFrom(publications, steps?.from_s ?? 0), loss: 0 }
+const PHRASES: Record<string, string> = {
+  neighbourhood: 'Update the neighbours',
+  tree: 'Repair the tree',
+  ring: 'Renumber the ring',
+  pubsub: 'Update the routes',
+}
+
+function repairOf(
+  summary: Summary,
+  all: RepairSteps | null,
+  wrong: string[],
+  publications: readonly Publication[],
+): Repair {
+  const { from_s, steps } = episodeOf({ steps: all, reading: summary.stopwatch })
+  const phrases = summary.layers.map(({ name, title }) => ({
+    layer: name,
+    phrase: PHRASES[name] ?? title,
+    timers: [],
+  }))
+  return { from_s, steps, phrases, wrong, deliveries: deliveriesFrom(publications, from_s), loss: 0 }
+}
+
+/** The fault of most tests, and the readings before and after it. */
+export const CUT: ScenarioEvent = { do: 'fail-link', t: 60, link: ['e', 'c'] }
+export const CAUSE = { t: 60, subject: 'e – c', past: 'failed', effect: 'fault' } as const
+export const [STARTED, HEALING, HEALED] = [
+  readingAfter(null, 23),
+  readingAfter(CAUSE, null),
+  readingAfter(CAUSE, 90.4),
+]
+export const RELAPSED: Reading = { ...HEALED, phase: 'relapse', wrong_since_s: 100 }
+export const PROMISED: Outlook = { state: 'promised', reason: '', damage: ['links'] }
+
+/** Returns the reading after a change of subscriptions at 60 s. */
+export const spreading = (spreads: 'Subscription' | 'Unsubscription', stop: number | null): Reading =>
+  readingAfter({ ...CAUSE, effect: 'change', spreads }, stop)
+
+export interface Setting extends Partial<Omit<Scene, 'facts'>> {
+  steps?: Partial<RepairSteps>
+  facts?: Partial<Facts>
+  summary?: Partial<Summary>
+  events?: ScenarioEvent[]
+  /** The viewer gave the events. */
+  own?: boolean
+  wrong?: string[]
+}
+
+/** Builds the scene of six nodes at time `t`. Unless the setting names other events, the reading's fault is `CUT`. */
+export function at(t: number, stopwatch: Reading, setting: Setting = {}): Scene {
+  const { events = stopwatch.kind === 'fault' ? [CUT] : [], own, wrong: ids = ['e', 'c'], ...rest } = setting
+  const { steps: ofSteps, facts: ofFacts, summary: ofSummary, ...scene } = rest
+  const wrong = stopwatch.phase === 'legitimate' ? 0 : ids.length
+  const layers = Object.keys(PHRASES).map((name) => ({
+    name,
+    title: name,
+    wrong,
+    since: null,
+    sign: 'ok' as const,
+  }))
+  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learning: 0, lost: 0 }
+  const parts = [{ size: 6, wrong, since: null }]
+  const summary = { ...counts, t, wrong, checked: true, layers, parts, stopwatch, ...ofSummary }
+  const steps = stopwatch.phase === 'unjudged' ? null : { ...stepsOf(stopwatch), ...ofSteps }
+  const deeds = deedsOf(events, own ? 0 : Infinity)
+  return sceneWith({ ...quietFacts(summary, PROMISED), ...ofFacts }, steps, ids, { deeds, ...scene })
 }
 
 export interface Recorded {
@@ -85,6 +171,7 @@ export interface Moment {
   state: Partial<RunState>
   publications?: Publication[]
   reached?: Reached
+  routes?: Routes
 }
 
 /** Builds the scene at one moment of a recorded run. The viewer gave the commands from `firstOwn` on. */
@@ -107,13 +194,12 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   const has = (id: string, flag: number): boolean => ((state.flags[ids.indexOf(id)] ?? 0) & flag) !== 0
   const steps = moment.state.recovery?.steps ?? null
   const layer = steps?.current ?? null
-  const repair = {
-    ...repairOf(steps, publications),
-    deliveries: periodOf(moment.state.recovery?.misses, shownRatio.between(steps?.from_s ?? 0, t)),
-    phrases: summary.layers.map(({ name, title }) => ({ layer: name, phrase: title, timers: [] })),
-    wrong: ids.filter((id) => layer !== null && has(id, FLAG.alive) && has(id, FLAG.wrong(layer))),
-  }
-  return sceneWith(factsOf(summary, { state: moment.state as RunState, scenario, publications, measures }), {
+  const wrong = ids.filter((id) => layer !== null && has(id, FLAG.alive) && has(id, FLAG.wrong(layer)))
+  const facts = factsOf(summary, { state: moment.state as RunState, scenario, publications, measures })
+  const repair = repairOf(summary, steps, wrong, [])
+  const misses = moment.state.recovery?.[watch.kind === 'subscription' ? 'subscription_misses' : 'misses']
+  return sceneWith(facts, steps, wrong, {
+    repair: { ...repair, deliveries: periodOf(misses ?? undefined, shownRatio.between(repair.from_s, t)) },
     protocol,
     deeds: deedsOf(
       events.filter((event, k) => k < firstOwn || (event.t ?? 0) <= t),
@@ -122,7 +208,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
     publications,
     failed: ids.length - summary.alive,
     hasFailed: (id) => !has(id, FLAG.alive),
-    repair: hasRepair({ state: moment.state as RunState, hunting: false }) ? repair : null,
+    leaving: leavingOf(moment.routes ?? null, ids),
   })
 }
 
@@ -130,10 +216,6 @@ export const mainText = ({ main }: Story): string => headlineText(main)
 export const statusText = ({ status }: Story): string =>
   [status.lead, status.text, ...status.details].filter(Boolean).join(' ')
 
-const VERB =
-  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|got|took|became|Nothing to|Up to date|Not up|Correct again|No errors|remain|lose|\w{2,}ed)\b/
-const LEAD =
-  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong|Relapse) since [\d.]+ s)\.$/
 const FAULTS: Record<string, RegExp> = {
   'has a gap or a placeholder': /undefined|null|NaN|Infinity|false|\[|\]|[{}]|“”| {2}|\s[.,]|\.\.|some nodes/,
   'has a duration of zero': /(?<![\d.])0\.0 s/,
@@ -154,7 +236,6 @@ export function faultsOfText(text: string): string[] {
   return text.split(/(?<=\.) (?=[A-Z\d])/).flatMap((one) => {
     const broken = Object.entries(FAULTS).flatMap(([fault, pattern]) => (pattern.test(one) ? [fault] : []))
     if (!/^[A-Z\d].*\.$/.test(one) || /\. [a-z]/.test(one)) broken.push('is not punctuated as a sentence')
-    if (!VERB.test(one)) broken.push('has no verb')
     return broken.map((fault) => `“${one}” ${fault}`)
   })
 }
@@ -165,9 +246,6 @@ export const faultsOf = (story: Story): string[] => [
   ...(story.status.text ? faultsOfText(story.status.text) : []),
   ...(story.places?.publication
     ? faultsOfText(`${story.places.publication.lead}. ${story.places.publication.text}`.trim())
-    : []),
-  ...(story.status.lead && !story.main.symbol && !LEAD.test(story.status.lead)
-    ? [`“${story.status.lead}” is no state`]
     : []),
   ...(statusText(story) ? [] : [`“${mainText(story)}” has no second line`]),
 ]

@@ -1,19 +1,15 @@
-/** Words the second line of the story: the state of the layers, and whether the protocol promises to correct them. */
+/** Words what accompanies the current step: a state that is unknown or in doubt, partitions, kept publications and routing. */
 import { windowText } from '../run/measures/deliveryRatio'
-import { isWrong, wordWhileWrong } from '../run/measures/headline'
-import { returnedAt } from '../run/measures/stopwatch'
+import { isWrong } from '../run/measures/headline'
 import type { Part, Summary } from '../run/measures/summary'
 import { countOf, idsOf, isExpected, stateOf } from '../run/subscribers'
-import { andList, count, plural } from '../util/format'
+import { count, plural } from '../util/format'
 import { timeText } from '../util/timeText'
-import { missedBy } from '../run/measures/misses'
-import { INSTANT_S, lastingDeed, latestDeed, startedAt } from './plot'
-import { publicationDetails } from './publication'
 import type { Publication } from '../wire/messages.gen'
-import type { Scene, Status, Told } from './scene'
-import { plainText } from './words'
+import { lastingDeed, latestDeed } from './plot'
+import type { Scene, Status } from './scene'
 
-type State = Pick<Status, 'glyph' | 'text'> & Partial<Pick<Status, 'lead' | 'details'>>
+type State = Pick<Status, 'glyph' | 'text'>
 
 const DOUBTS = {
   unpromised: 'This protocol does not promise to repair that.',
@@ -25,53 +21,12 @@ const MOST_PARTITIONS = 3
 
 export const have = (k: number): string => (k === 1 ? 'has' : 'have')
 export const are = (k: number): string => (k === 1 ? 'is' : 'are')
-const nodesHave = (k: number): string => `${plural(k, 'node')} ${have(k)}`
+/** Words `some` of `all`, to begin a sentence. */
+export function share(some: number, all: number, noun: string, nouns = `${noun}s`): string {
+  if (some < all) return `${count(some)} of ${plural(all, noun, nouns)}`
+  return [`The only ${noun}`, `Both ${nouns}`][all - 1] ?? `All ${plural(all, noun, nouns)}`
+}
 export const joined = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ')
-const builds = ({ protocol }: Scene, overlay: string): boolean => protocol.overlays[overlay] !== undefined
-/** Returns whether the protocol builds a spanning tree. A tree of brokers with clients does not span the network. */
-export const hasTree = (scene: Scene): boolean => builds(scene, 'tree') && !builds(scene, 'brokers')
-
-/** Says which nodes are wrong, and in what. Wrong nodes need not know it, so this does not say what they do about it. */
-function whoIsWrong(scene: Scene): string {
-  const { summary: s } = scene.facts
-  const isStarting = s.stopwatch.phase === 'growing'
-  if (!s.wrong) return ''
-  if (scene.topic === 'spreading')
-    return `${nodesHave(s.wrong)} yet to learn of the ${s.stopwatch.cause?.spreads?.toLowerCase()}.`
-  if (isStarting && hasTree(scene) && s.joined < s.alive) {
-    const root = s.parts.length > 1 ? 'a root' : 'the root'
-    return `${count(s.joined)} of ${plural(s.alive, 'node')} ${have(s.joined)} found ${root}.`
-  }
-  if (s.lost) {
-    const rest = s.wrong - s.lost
-    const others = rest ? `, and ${count(rest)} more ${have(rest)} wrong values` : ''
-    return `${nodesHave(s.lost)} ${isStarting ? 'an incomplete' : 'a wrong'} view of the network${others}.`
-  }
-  if (builds(scene, 'ring') && s.learning)
-    return `${nodesHave(s.learning)} yet to learn the ${isStarting ? '' : 'new '}positions on the ring.`
-  const wrong = s.layers.filter((layer) => layer.wrong > 0)
-  const inRoutes = scene.protocol.services.includes('subscribe') && !s.judgedUpTo
-  if (inRoutes && wrong.every((layer) => layer === s.layers.at(-1)))
-    return `${nodesHave(s.wrong)} ${isStarting ? 'incomplete' : 'wrong'} routes.`
-  const where = wrong.length ? ` in the layer${wrong.length > 1 ? 's' : ''} ` : ''
-  return `${nodesHave(s.wrong)} wrong values${where}${andList(wrong.map(({ title }) => title))}.`
-}
-
-/** Says for how long, or since when, variables have been wrong. */
-function leadWhileWrong(scene: Scene): string {
-  const { t, stopwatch } = scene.facts.summary
-  const word = wordWhileWrong(scene.facts, scene.topic)
-  const since = stopwatch.wrong_since_s
-  // A frame shows new errors before the reading says when they began.
-  if (since === null) return `${word}.`
-  // Below a later deed, a duration would be read as the time since that deed.
-  const isBeforeDeed = since > 0 && (latestDeed(scene)?.from ?? 0) - since >= INSTANT_S
-  if (isBeforeDeed || returnedAt(stopwatch) !== null) return `${word} since ${timeText(since)}.`
-  const age = t - since
-  return age < INSTANT_S
-    ? `${word}.`
-    : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${timeText(age)}.`
-}
 
 /** Says whether the errors may stay, with the reason as a detail. */
 export function doubtOf({ facts: { summary: s, outlook } }: Scene): Pick<Status, 'text' | 'details'> {
@@ -80,43 +35,21 @@ export function doubtOf({ facts: { summary: s, outlook } }: Scene): Pick<Status,
   return { text: DOUBTS[outlook.state], details: outlook.reason ? [outlook.reason] : [] }
 }
 
-/** Returns the second line while variables are wrong: for how long, at which nodes, and whether healing is in doubt. */
-function whileWrong(scene: Scene): State {
-  const { text, details } = doubtOf(scene)
-  return { glyph: 'wrong', lead: leadWhileWrong(scene), text: joined(whoIsWrong(scene), text), details }
-}
-
 /** Says how many deliveries of the last minute have arrived, or returns '' if there were none to count. */
 function deliveryShare({ facts: { delivery, summary, timeScale } }: Scene): string {
   if (typeof delivery === 'string') return ''
   const period = windowText(summary.t, timeScale)
   const { reached, expected } = delivery
-  if (expected === 1) return `The only delivery of ${period} has ${reached ? '' : 'not '}arrived.`
-  const share =
-    reached < expected
-      ? `${count(reached)} of ${count(expected)}`
-      : expected > 2
-        ? `All ${count(expected)}`
-        : 'Both'
-  return `${share} deliveries of ${period} ${have(reached)} arrived.`
+  if (expected === 1 && !reached) return `The only delivery of ${period} has not arrived.`
+  return `${share(reached, expected, 'delivery', 'deliveries')} of ${period} ${have(reached)} arrived.`
 }
 
-/** Returns the second line while all checked layers are correct. */
-export function allCorrect(scene: Scene): State {
-  const { summary: s } = scene.facts
-  // Only the headline decides whether the state deserves a tick.
-  const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
+/** Says what is known of a protocol whose upper layers are not checked. */
+export function partlyCorrect(scene: Scene): string {
+  const { summary, exercising } = scene.facts
   // That the given layers are correct tells a student nothing about the student's own code.
-  if (s.judgedUpTo && scene.facts.exercising)
-    return { glyph: 'unchecked', text: deliveryShare(scene) || COUNTING }
-  if (s.judgedUpTo)
-    return {
-      glyph: 'unchecked',
-      text: `The layer ${s.judgedUpTo} is correct, and the layers above it are not checked.`,
-    }
-  const working = scene.failed ? 'working ' : ''
-  const all = s.alive > 2 ? `All ${count(s.alive)} ${working}nodes` : `Both ${working}nodes`
-  return { glyph, text: `${s.alive === 1 ? `The only ${working}node` : all} ${are(s.alive)} correct.` }
+  if (exercising) return deliveryShare(scene) || COUNTING
+  return `The layer ${summary.judgedUpTo} is correct, and the layers above it are not checked.`
 }
 
 /**
@@ -234,38 +167,6 @@ export function withCircumstances(scene: Scene, state: Status, told?: Publicatio
       lasting !== undefined &&
         `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${timeText(lasting.end)}.`,
     ),
-    details: [
-      ...state.details,
-      ...(partitions?.details ?? []),
-      ...(told ? publicationDetails(told, scene.hasFailed) : []),
-      ...routingOf(scene),
-    ],
-  }
-}
-
-/** Returns the second line of a run without a fault. `main` is the sentence above, which this line does not repeat. */
-export function statusOf(scene: Scene, main: Told): Status {
-  const { summary, hunting, missed } = scene.facts
-  const state = uncheckedState(scene) ?? (isWrong(scene.facts) ? whileWrong(scene) : allCorrect(scene))
-  const { glyph, lead = '', text, details = [] } = state
-  const spread = (main.about && !lead && !hunting && scene.spreadText?.(main.about)) ?? ''
-  // After a single publication, the share of all deliveries says nothing new.
-  const isRepeated = spread && scene.publications.length === 1 && text === deliveryShare(scene)
-  const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
-  const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
-  const when =
-    lastMiss && lastMiss.t < startedAt(summary)
-      ? 'during the start-up'
-      : `in ${windowText(summary.t, scene.facts.timeScale)}`
-  const own = joined(!isRepeated && text, main.healing !== undefined && plainText(main.healing))
-  const whole = withCircumstances(scene, { glyph, lead, text: own, details }, main.about)
-  return {
-    ...whole,
-    glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
-    text: joined(
-      spread,
-      whole.text,
-      tellsMisses && `${plural(missed, 'delivery was', 'deliveries were')} missed ${when}.`,
-    ),
+    details: [...state.details, ...(partitions?.details ?? []), ...routingOf(scene)],
   }
 }

@@ -1,100 +1,93 @@
 /**
- * Composes the story of the moment shown. After a fault, it has three places: the fault, the current step and the latest
- * publication. Otherwise it is one sentence about the latest event that matters, and a line about the layers.
+ * Composes the story of the moment shown from three statements: the latest event, the current step and a publication.
+ * Beside a chart, each has its place. The quiet layout shows the most important statement first, and the step below it.
  */
 import type { Comparing } from '../compare/firstDifference.svelte'
-import { isWrong } from '../run/measures/headline'
 import { missedBy } from '../run/measures/misses'
-import { caveatOf } from '../run/measures/stopwatch'
 import { called, count } from '../util/format'
 import { timeText } from '../util/timeText'
 import { comparedSteps, comparedVerdict } from './comparedRepairs'
 import { stepOf } from './currentStep'
 import { clauseOf } from './deeds'
-import { faultOf, faultTime, verdictOf } from './faultHeadline'
-import { publicationOf } from './latestPublication'
-import { INSTANT_S, lastingDeed, lastPublished, latestDeed, plotOf } from './plot'
-import type { Link, Repair, Scene, Status, Story, Told } from './scene'
-import { joined, statusOf } from './status'
+import { eventOf, verdictOf, type LatestEvent } from './latestEvent'
+import { publicationPlace, publicationSentence, recentMisses } from './latestPublication'
+import { INSTANT_S, lastingDeed, lastPublished, latestDeed, leadingPublication } from './plot'
+import { publicationDetails } from './publication'
+import type { Link, Scene, Status, Story, Told } from './scene'
+import { joined, withCircumstances } from './status'
 import { nodeWords, plainText, say, sentence } from './words'
 
 const told = (key: string, clause: string): Told => ({ key, words: sentence(clause) })
 const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: '', text, details: [] })
-/** Returns the main sentence while no command or publication has happened. */
-function beginning({ facts, topic, playback, protocol }: Scene): Told {
-  const { summary, byQuality, moving, ended } = facts
-  const { phase, kind, wrong_since_s, took_s } = summary.stopwatch
-  if (ended) return told('ended', 'the run has ended')
-  if (!playback.playing && summary.t === 0) return told('paused', 'the run is paused at its start')
-  if (topic === 'measuring')
-    return told(
-      topic,
-      `the nodes are ${byQuality ? 'measuring their links' : 'looking for their neighbours'}`,
-    )
-  if (phase === 'growing')
-    return told(
-      phase,
-      playback.playing ? 'the network is starting up' : 'the run is paused during the start-up',
-    )
-  if (isWrong(facts)) return told('errors', `errors appeared at ${timeText(wrong_since_s ?? summary.t)}`)
-  if (moving && phase === 'unjudged')
-    return told('moving', 'nodes are moving, and nothing has been published yet')
-  if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
-  if (kind === 'start' && took_s !== null && took_s >= INSTANT_S)
-    return told(
-      'ready',
-      `the network finished its start-up after ${timeText(took_s)}${caveatOf(summary.stopwatch)}`,
-    )
-  return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
+
+/** Returns a state of the whole run that outranks the three statements and leaves no room for their places, or null. */
+function alarmOf({ facts, playback }: Scene): Told | null {
+  const { storm, failure, summary } = facts
+  if (playback.hurrying && playback.present === null)
+    return told('hurrying', 'the run is hurrying through its start-up')
+  if (!storm) return summary.alive ? null : told('empty', 'all nodes are switched off')
+  // A counterexample states the count at its failure, and pauses just before it.
+  if (failure) return told('storm', 'one publication is sent again and again')
+  return told(
+    'storm',
+    `one publication has caused a message storm, with ${count(storm)} transmissions so far`,
+  )
 }
 
-/** Returns the main sentence about the moment shown. */
-function mainOf(scene: Scene): Told {
-  const { storm, failure, summary, hunting } = scene.facts
-  if (storm)
-    return told(
-      'storm',
-      // A counterexample states the count at its failure, and pauses just before it.
-      failure
-        ? 'one publication is sent again and again'
-        : `one publication has caused a message storm, with ${count(storm)} transmissions so far`,
-    )
-  if (!summary.alive) return told('empty', 'all nodes are switched off')
-  const plot = plotOf(scene)
-  if (failure && !plot?.missed && !plot?.about?.duplicates) return told(failure, failure)
-  const hiddenAt = hunting ? (scene.deeds.findLast(({ events }) => events[0].do === 'plant')?.t ?? 0) : null
-  if (hiddenAt !== null && (!plot || (scene.publications.at(-1)?.t ?? 0) < hiddenAt))
-    return told('hunting', 'a fault is hidden in the network')
-  return plot ?? beginning(scene)
+/** Returns the statement that leads the quiet layout. */
+function leadOf(scene: Scene, event: Told): Told {
+  const { failure, hunting } = scene.facts
+  const p = leadingPublication(scene)
+  if (failure && !(p && (missedBy(p).length || p.duplicates))) return told(failure, failure)
+  const hiddenAt = scene.deeds.findLast(({ events }) => events[0].do === 'plant')?.t ?? 0
+  if (hunting && (!p || p.t < hiddenAt)) return told('hunting', 'a fault is hidden in the network')
+  return p ? publicationSentence(scene, p) : event
 }
 
-/** Returns the story after a fault. */
-function afterFault(scene: Scene, repair: Repair): Story {
-  const fault = faultOf(scene)
-  const verdict = verdictOf(scene, fault)
-  const publication = publicationOf(scene, repair, fault)
+/** Returns the quiet layout. Its second line is the step, whose title is a warning while nodes are wrong. */
+function quietly(scene: Scene, main: Told, { glyph, lead, text, details }: Status): Story {
+  const [{ about }, isWarning] = [main, glyph === 'wrong']
+  const misses = main.key === 'hurrying' ? '' : recentMisses(scene, main.missed ?? 0)
+  const spread = about && !isWarning && !scene.facts.hunting && scene.spreadText?.(about)
+  const status: Status = {
+    // Only the headline decides whether the whole run deserves a tick.
+    glyph: glyph !== 'ok' || scene.topic === 'correct' ? glyph : misses ? 'missed' : 'forwards',
+    lead: isWarning ? `${lead}.` : '',
+    text: joined(spread ?? false, glyph === 'ok' && `${lead}.`, text, misses),
+    details: [...details, ...(about ? publicationDetails(about, scene.hasFailed) : [])],
+  }
+  return { main, status: withCircumstances(scene, status, about) }
+}
+
+/** Returns the layout with a place for each statement. */
+function inPlaces(scene: Scene, headline: Told, step: Status, event: LatestEvent): Story {
+  const { failure } = scene.facts
+  const publication = publicationPlace(scene, event)
   const about = publication?.about
-  const at = faultTime(scene.facts, repair.steps)
   const main: Told = {
-    words: fault.words,
-    symbol: fault.symbol,
-    verdict,
+    ...headline,
+    symbol: event.symbol,
     // Steps and publications follow each other too quickly to be read aloud, so only the first miss is announced.
-    key: `fault ${fault.deeds[0]?.from ?? at} ${verdict?.tone} ${repair.deliveries.lastMissed !== null}`,
+    key: `${headline.key} ${scene.repair.deliveries.lastMissed !== null}`,
     asks: about && missedBy(about).length ? about.number : undefined,
     ...(about && { about }),
   }
-  const status = stepOf(scene, repair, fault)
-  const { failure } = scene.facts
-  if (failure) status.text = joined(plainText(sentence(failure)), status.text)
-  return { main, status, places: { publication } }
+  const text = joined(failure && plainText(sentence(failure)), step.text)
+  return { main, status: withCircumstances(scene, { ...step, text }), places: { publication } }
 }
 
 function ofMoment(scene: Scene): Story {
-  const { repair, facts } = scene
-  if (repair && !facts.hunting && !facts.storm && facts.summary.alive) return afterFault(scene, repair)
-  const main = mainOf(scene)
-  return { main, status: statusOf(scene, main) }
+  const event = eventOf(scene)
+  const [verdict, step, alarm] = [verdictOf(scene, event), stepOf(scene, event), alarmOf(scene)]
+  const headline = {
+    words: event.words,
+    deeds: event.deeds,
+    verdict,
+    key: joined(event.key, verdict?.tone ?? false),
+  }
+  return scene.hasChart && !alarm
+    ? inPlaces(scene, headline, step, event)
+    : quietly(scene, alarm ?? leadOf(scene, headline), step)
 }
 
 /** Marks the story of a past moment as such. `present` is the latest simulated time. */
@@ -110,12 +103,12 @@ function inThePast({ owner, facts }: Scene, story: Story, present: number): Stor
 
 /** Returns the story of a comparison after a fault: the healing times, and the step in which they differ. */
 function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
-  const { words, symbol, deeds, isEarlier } = faultOf(scene)
+  const { words, symbol, key: event, isEarlier } = eventOf(scene)
   const course = { lasts: lastingDeed(scene) !== undefined, isEarlier }
   const verdict = comparedVerdict(scene.compared, course)
   const steps = comparedSteps(scene.compared, course)
   const link: Link | undefined = t !== null && scene.owner ? { label: 'First difference', t } : undefined
-  const key = `compared fault ${deeds[0]?.from} ${verdict.text.replaceAll(/[\d.]+ s/g, '')}`
+  const key = `compared ${event} ${scene.compared.map(({ facts }) => facts.summary.stopwatch.phase).join()}`
   const status = {
     ...noted('differs', text),
     ...steps,
@@ -129,10 +122,10 @@ function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
 function compared(scene: Scene, comparing: Comparing): Story {
   const { t, behind, text, known, life } = comparing
   // A command can be a fault for one protocol, and harmless for another protocol.
-  const at = faultTime(scene.facts, scene.repair?.steps ?? null)
+  const at = scene.facts.summary.stopwatch.kind === 'fault' ? scene.repair.from_s : 0
   const times = scene.compared.flatMap(({ steps }) => steps?.from_s ?? [])
   const isSameFault = at > 0 && times.length > 0 && times.every((from_s) => from_s === at)
-  if (scene.repair && isSameFault && !behind) return comparedAfterFault(scene, comparing)
+  if (scene.hasChart && isSameFault && !behind) return comparedAfterFault(scene, comparing)
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
   // The head of each run tells what has become of a publication there.
@@ -173,12 +166,12 @@ export function tell(scene: Scene): Story {
   if (facts.replaying !== null)
     return {
       main: told('', `the run is being simulated up to ${timeText(facts.replaying)}`),
-      status: noted('unchecked', `It has reached ${timeText(facts.summary.t)}.`),
+      // After an undo, the last frame of the old branch is shown until the first frame of the replay arrives.
+      status: noted(
+        'unchecked',
+        `${facts.summary.t > facts.replaying ? 'The pictures still show' : 'It has reached'} ${timeText(facts.summary.t)}.`,
+      ),
     }
-  if (playback.hurrying && !facts.stopped) {
-    const main = told('hurrying', 'the run is hurrying through its start-up')
-    return { main, status: statusOf(scene, { ...main, missed: Infinity }) }
-  }
   if (facts.stopped) {
     const isStorm = facts.stopped.kind === 'message-storm'
     return {
@@ -186,10 +179,10 @@ export function tell(scene: Scene): Story {
       status: noted('bad', facts.stopped.text),
     }
   }
-  if (comparing) return compared(scene, comparing)
+  if (comparing && !playback.hurrying) return compared(scene, comparing)
   const story = ofMoment(scene)
   const [{ main, status, places }, { offer }] = [story, scene]
-  if (!offer) return story
+  if (!offer || playback.hurrying) return story
   const link: Link = { label: `Publish from ${called(scene.name(offer.node))}`, run: offer.publish }
   if (places) return { ...story, main: { ...main, link } }
   return main.link ? { main, status: { ...status, link } } : { main: { ...main, link }, status }

@@ -1,6 +1,7 @@
 /** Checks the story at moments of real runs and of all examples against their scenarios and their final reports. */
 import { describe, expect, it } from 'vitest'
 import { headlineOf } from '../run/measures/headlineWords'
+import { missedBy } from '../run/measures/misses'
 import { count } from '../util/format'
 import { printedBy } from '../util/pythonFixture'
 import type { Publication, Why } from '../wire/messages.gen'
@@ -33,7 +34,7 @@ function pageAt(one: Case, moment: Moment) {
     story,
     main,
     showsMiss,
-    faultAt: scene.repair?.steps?.from_s ?? 0,
+    faultAt: scene.repair.from_s,
     ticked: story.status.glyph === 'ok',
   }
 }
@@ -121,15 +122,19 @@ it('the headline is never "All correct" in a counterexample that fails', () => {
 })
 
 it('tells the cut of the link e–c in Fig. 5, its consequence and the healing', () => {
-  const told = [...new Set(seen.get('cut')!.map(({ main }) => main.replaceAll(/[\d.]+ s\b/g, 'N s')))]
-  expect(told).toEqual(
-    expect.arrayContaining([
-      'The network is starting up.',
-      'The publication from node d reached both subscribers with 3 transmissions.',
-      'The link e–c failed N s ago. Not healed yet. 1 of 2 reachable subscribers missed the latest publication. Node a missed it.',
-      expect.stringMatching(/^The link e–c failed N s ago\. Healed in N s\. /),
-    ]),
-  )
+  const told = seen.get('cut')!.map(({ story: { main, places } }) => ({
+    cut: main.deeds?.[0]?.events[0].link?.join(),
+    tone: main.verdict?.tone,
+    outcome: main.about && [main.about.node, missedBy(main.about).join(), main.about.messages],
+    place: places?.publication?.glyph,
+  }))
+  for (const one of [
+    { cut: undefined, outcome: undefined },
+    { cut: undefined, outcome: ['d', '', 3] },
+    { cut: 'e,c', tone: 'wrong', outcome: [expect.any(String), 'a', expect.any(Number)], place: 'missed' },
+    { cut: 'e,c', tone: 'correct' },
+  ])
+    expect(told).toContainEqual(expect.objectContaining(one))
 })
 
 it('does not blame a fault for a publication that the radio lost', () => {

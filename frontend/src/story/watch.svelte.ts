@@ -1,7 +1,8 @@
 /** Collects the scene of the story from the live run. */
 import { untrack } from 'svelte'
 import type { Comparing } from '../compare/firstDifference.svelte'
-import { hasRepair } from '../repair/hasRepair'
+import { episodeOf } from '../repair/episode'
+import { hasChart, hasRepair } from '../repair/hasRepair'
 import { deliveriesOf } from '../repair/misses'
 import { hasFlag, FLAG, nodeCount } from '../run/model'
 import { run, type Run } from '../run/run.svelte'
@@ -13,9 +14,11 @@ import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
+import { followDuplicates } from './duplicates.svelte'
 import { routeNews } from './routeNews.svelte'
 import type { Repair, Scene, Story } from './scene'
 import { tell } from './tell'
+import { leavingOf } from './unsubscription'
 
 /** How long a routine publication's outcome is shown, and how long a publication that never arrives can be shown. */
 const [READ_MS, LONGEST_MS] = [3000, 10_000]
@@ -74,22 +77,23 @@ function followTree(): () => string[][] {
 const has = (id: string, flag: number): boolean => hasFlag(run.model, run.indexOf(id), flag)
 
 const stepsOf = ({ state, layerSteps }: Run): Pick<Repair, 'steps' | 'phrases'> => ({
-  steps: state?.recovery.steps ?? null,
+  steps: episodeOf(state?.recovery).steps,
   phrases: layerSteps,
 })
 
 /** Returns what is known of the repair at the moment shown. */
 function repairOf(): Repair {
-  const { steps, phrases } = stepsOf(run)
+  const { from_s, steps } = episodeOf(run.state?.recovery)
   const layer = steps?.current ?? null
   const isWrong = (v: number): boolean =>
     layer !== null && hasFlag(run.model, v, FLAG.alive) && hasFlag(run.model, v, FLAG.wrong(layer))
   const losses = run.state?.losses
   return {
+    from_s,
     steps,
-    phrases,
+    phrases: run.layerSteps,
     wrong: run.world.ids.filter((_, v) => isWrong(v)),
-    deliveries: deliveriesOf(run),
+    deliveries: deliveriesOf(run, from_s),
     loss: losses && !losses.links.length ? losses.everywhere : 0,
   }
 }
@@ -98,6 +102,7 @@ function repairOf(): Repair {
 export function watchStory(comparing: () => Comparing | null): () => Story | null {
   const [followed, newTreeLinks] = [followPublications(), followTree()]
   const answers = askWhy(() => story?.main.asks)
+  const duplicated = followDuplicates(() => story?.main.about)
   const firstOwn = $derived(session.owner ? session.firstOwn : Infinity)
   const deeds = $derived(deedsOf(run.events, firstOwn))
   const published = $derived(run.events.slice(firstOwn).findLast((event) => event.do === 'publish'))
@@ -131,7 +136,10 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       failed: nodeCount(world) - summary.alive,
       hasFailed: (id) => run.indexOf(id) >= 0 && !has(id, FLAG.alive),
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
-      repair: comparison.runs.some(hasRepair) ? repairOf() : null,
+      repair: repairOf(),
+      hasChart: comparison.compares ? comparison.runs.some(hasRepair) : hasChart(run),
+      leaving: leavingOf(run.routes, world.ids),
+      duplicated: duplicated(),
       newTreeLinks: newTreeLinks(),
       offer: offer && { node: world.ids[offer.node] ?? '', publish: offer.publish },
       spreadText: sketches.floodOf(run)?.textOf,

@@ -1,0 +1,112 @@
+/**
+ * Words an unsubscription: what the node sent, the old entries that still point at it, and what they cost. All counts and
+ * rules are the engine's, and a sentence is left out if its fact is not known.
+ */
+import { andList, count, plural } from '../util/format'
+import type { OldEntries, Publication, Routes } from '../wire/messages.gen'
+import type { Leaving, Scene, Status } from './scene'
+import { are, doubtOf, have, joined, share } from './status'
+import { nodeWords, plainText, say, sentence } from './words'
+
+const MOST_RANGES = 2
+
+export function leavingOf(routes: Routes | null, ids: readonly string[]): Leaving | null {
+  if (!routes?.unsubscription) return null
+  const { unsubscription, leases = null } = routes
+  const idsOf = (nodes: readonly number[] = []): string[] => nodes.map((v) => ids[v] ?? '')
+  const nextIds = idsOf(unsubscription.old?.replaced?.next_nodes)
+  return { ...unsubscription, ids: idsOf(unsubscription.nodes), nextIds, leases }
+}
+
+const entries = (k: number): string => plural(k, 'entry', 'entries')
+const nodeOf = ({ name }: Scene, id = ''): string => plainText(nodeWords(id, name))
+
+/** Lists ascending positions, as in ": p15 to p28", or returns '' if they form too many ranges. */
+function rangesText(positions: readonly number[]): string {
+  const firsts = positions.filter((p, k) => positions[k - 1] !== p - 1)
+  const lasts = positions.filter((p, k) => positions[k + 1] !== p + 1)
+  const ranges = firsts.map((p, k) => (p === lasts[k] ? `p${p}` : `p${p} to p${lasts[k]}`))
+  return ranges.length > MOST_RANGES ? '' : `: ${andList(ranges)}`
+}
+
+/** Says what the only node that has left has sent for that. */
+function sentText(scene: Scene, { ids, sent, is_silent, leaving_text }: Leaving): string {
+  if (ids.length !== 1 || (!sent && !is_silent)) return ''
+  const messages = sent?.map(({ message, count: k }) => plural(k, `${message} message`)) ?? []
+  const what = andList(messages) || 'no message'
+  const when = is_silent || messages.length ? 'to unsubscribe' : 'at once'
+  return joined(
+    plainText(sentence(say`${nodeWords(ids[0] ?? '', scene.name)} sent ${what} ${when}`)),
+    leaving_text,
+  )
+}
+
+/** Says how many of the old entries are fresh or stale, and how many have a candidate. */
+function agesText({ positions, fresh, stale, with_candidate }: OldEntries): string {
+  if (fresh === null || stale === null || !positions.length) return ''
+  const all = share(positions.length, positions.length, 'entry', 'entries')
+  const states =
+    fresh && stale
+      ? `${entries(fresh)} ${are(fresh)} fresh, ${count(stale)} ${are(stale)} stale`
+      : `${all} ${are(positions.length)} ${fresh ? 'still fresh' : 'stale'}`
+  return with_candidate
+    ? `${states}, and ${count(with_candidate)} ${have(with_candidate)} a candidate.`
+    : `${states}.`
+}
+
+/** Says what has become of the entries that were old. */
+function replacedText(scene: Scene, { nextIds }: Leaving, { positions, replaced }: OldEntries): string {
+  if (!replaced?.count) return ''
+  const { count: k, expired, empty } = replaced
+  const verb = expired === k ? 'expired' : 'changed'
+  if (positions.length) return `${count(k)} more ${have(k)} ${verb}.`
+  const all = `${share(k, k, 'entry', 'entries')} ${verb}`
+  if (empty) return `${all}, and ${count(empty)} ${are(empty)} empty now.`
+  // A wrong entry may point at a position that no subscriber has.
+  const isOne = nextIds.length === 1 && !replaced.wrong
+  return isOne ? `${all}, and now point${k > 1 ? '' : 's'} at ${nodeOf(scene, nextIds[0])}.` : `${all}.`
+}
+
+/** Returns the second statement after an unsubscription. `step` is that statement for any other event. */
+export function withOldEntries(scene: Scene, step: Status): Status {
+  const { leaving } = scene
+  if (!leaving || !scene.hasChart) return step
+  const { old, wrong_entries: wrong, ids } = leaving
+  const sent = sentText(scene, leaving)
+  if (!old)
+    return { ...step, text: joined(step.text, !!wrong && `${entries(wrong)} ${are(wrong)} wrong.`, sent) }
+  const [k, others, node] = [old.positions.length, old.other_wrong, nodeOf(scene, ids[0])]
+  const lead = k
+    ? `${plural(k, 'position')} still point${k > 1 ? '' : 's'} at ${node}${rangesText(old.positions)}`
+    : `No position points at ${node}${old.replaced?.count ? ' any more' : ''}`
+  const text = joined(
+    sent,
+    agesText(old),
+    replacedText(scene, leaving, old),
+    others > 0 &&
+      `${plural(others, `${k ? 'other ' : ''}entry`, `${k ? 'other ' : ''}entries`)} ${are(others)} wrong.`,
+    doubtOf(scene).text,
+  )
+  return { ...step, glyph: k || others ? 'wrong' : step.glyph, lead, text }
+}
+
+/** Says which transmissions of a completed publication served nobody, or returns '' if that is not known. */
+export function wasteText(scene: Scene, p: Publication): string {
+  const { old, ids = [], leases } = scene.leaving ?? {}
+  const waste = old?.publications.find(({ number }) => number === p.number)
+  if (!old || !waste) return ''
+  const [k, node] = [waste.route.length, nodeOf(scene, ids[0])]
+  const inVain = `followed an entry for ${node} and served no subscriber.`
+  // The engine counts a message once, however often the radio repeats it.
+  const noun = waste.sent === p.messages ? 'transmission' : 'message'
+  const all = plural(waste.sent, noun)
+  if (k)
+    return joined(
+      `${k < waste.sent ? `${count(k)} of its` : 'Its'} ${all} ${inVain}`,
+      old.positions.length > 0 && (leases?.stale_text ?? ''),
+    )
+  return joined(
+    `It took ${all}.`,
+    !!old.wasted && `Since the unsubscription, ${plural(old.wasted, noun)} ${inVain}`,
+  )
+}
