@@ -7,8 +7,11 @@
     /** Positions are shares of the axis. `healed` is set only if relapses have followed. */
     now: number
     healed: number | null
+    /** The time shown lies in the past. *Now* is then the present, as in *Back to now*. */
+    isPast: boolean
   }
-  let { ticks, now, healed }: Props = $props()
+  let { ticks, now, healed, isPast }: Props = $props()
+  const label = $derived(isPast ? 'shown' : 'now')
 </script>
 
 {#if healed !== null}<i class="healing" style:width="{100 * healed}%"></i>{/if}
@@ -18,8 +21,8 @@
 {/each}
 {#if now <= 1}
   <i class="now" style:left="{100 * now}%"></i>
-  <b style:left="{100 * now}%">now</b>
-{:else}<span style:left="100%">now ›</span>{/if}
+  <b style:left="{100 * now}%">{label}</b>
+{:else}<span style:left="100%">{label} ›</span>{/if}
 
 <style>
   i {

@@ -5,7 +5,9 @@
   import { count } from '../util/format'
   import { spanOf, ticksOf, type Extent } from './axis'
   import Backdrop from './Backdrop.svelte'
-  import { deliveriesOf, originOf } from './misses'
+  import { episodeOf } from './episode'
+  import { leaseTimers } from './leases'
+  import { deliveriesOf } from './misses'
   import { earlierNote, stretchesOf } from './notes'
   import { barsOf, barText } from './publicationBars'
   import Publications from './Publications.svelte'
@@ -14,6 +16,7 @@
   import Timers from './Timers.svelte'
   import { Tip } from './tip.svelte'
   import TipBox from './TipBox.svelte'
+  import Transmissions from './Transmissions.svelte'
   import { WITH_PHRASES, WITH_TIMERS } from './widths'
 
   let { of, among }: { of: Run; among: readonly Run[] } = $props()
@@ -25,23 +28,28 @@
   let chart = $state.raw<HTMLElement>()
   let width = $state(0)
   let plotWidth = $state(0)
-  const hasTimers = $derived(width >= WITH_TIMERS)
   const hasPhrases = $derived(width >= WITH_PHRASES)
 
-  const extentOf = (one: Run): Extent => ({
-    from_s: originOf(one),
-    now_s: one.state?.t ?? 0,
-    steps: one.state?.recovery.steps ?? null,
-    missed_s: one.protocol?.wholly_judged ? undefined : deliveriesOf(one).lastMissed?.t,
-  })
+  function extentOf(one: Run): Extent {
+    const episode = episodeOf(one.state?.recovery)
+    const missed_s = one.protocol?.wholly_judged ? undefined : deliveriesOf(one, episode.from_s).lastMissed?.t
+    return { ...episode, now_s: one.state?.t ?? 0, missed_s }
+  }
 
-  const steps = $derived(of.state?.recovery.steps ?? null)
-  const from_s = $derived(originOf(of))
+  const { from_s, steps } = $derived(episodeOf(of.state?.recovery))
   const now_s = $derived(of.state?.t ?? 0)
   const span_s = $derived(spanOf(among.map(extentOf)))
   const at = (t: number): number => (t - from_s) / span_s
-  const origin = $derived(from_s > 0 ? 'fault' : 'start')
-  const rows = $derived(steps ? rowsOf(steps, of.layerSteps) : [])
+  const isChange = $derived(of.state?.recovery.reading?.kind === 'subscription')
+  const origin = $derived(isChange ? 'change' : from_s > 0 ? 'fault' : 'start')
+  const leaving = $derived(isChange && among.length === 1 ? of.routes?.unsubscription : null)
+  const rows = $derived(steps ? rowsOf(steps, of.layerSteps, leaving?.nodes.length === 1) : [])
+  /** The only row leaves room to explain the timers of its leases. */
+  const leases = $derived(
+    rows.length === 1 && leaving && of.routes?.leases ? leaseTimers(of.routes.leases) : [],
+  )
+  const hasTimers = $derived(width >= WITH_TIMERS && !leases.length)
+  const old = $derived(rows.length === 1 ? leaving?.old : null)
   const leading = $derived(steps && leadingRow(rows, steps))
   const earlier = $derived(steps && earlierNote(steps))
   const stretches = $derived(
@@ -53,7 +61,7 @@
   const emptiest = $derived(steps ? steps.totals.layers_s.indexOf(Math.min(...steps.totals.layers_s)) : 0)
 
   const publishes = $derived(of.offers('publish'))
-  const deliveries = $derived(deliveriesOf(of))
+  const deliveries = $derived(deliveriesOf(of, from_s))
   const { bars, barWidth } = $derived(barsOf(deliveries.publications, from_s, span_s, plotWidth))
   const missed = $derived(deliveries.total.missed)
   const noMiss = $derived(
@@ -62,7 +70,7 @@
 </script>
 
 <div
-  class={['chart', hasTimers && 'wide', hasPhrases && 'phrases']}
+  class={['chart', hasTimers && 'wide', hasPhrases && 'phrases', leases.length && 'explained']}
   data-testid="repair"
   data-saved="repair"
   data-session={of.session}
@@ -70,11 +78,12 @@
   bind:clientWidth={width}
 >
   {#if width && (rows.length || publishes)}
-    <div class="grid" style:--rows={rows.length + Number(publishes)}>
+    <div class="grid" style:--rows={rows.length + Number(publishes) + Number(Boolean(old))}>
       <div class="backdrop" aria-hidden="true" data-span={span_s} bind:clientWidth={plotWidth}>
         <Backdrop
-          ticks={ticksOf(span_s, from_s > 0, at(now_s), plotWidth)}
+          ticks={ticksOf(span_s, origin, at(now_s), plotWidth)}
           now={at(now_s)}
+          isPast={of.looksBack}
           healed={steps?.relapses && steps.correct_since_s !== null ? at(steps.correct_since_s) : null}
         />
       </div>
@@ -132,6 +141,9 @@
             </div>
           </div>
         {/if}
+        {#if old}
+          <div role="row" style:--row={rows.length + 3}><Transmissions {old} {bars} /></div>
+        {/if}
       </div>
       <div class="stretches" style:grid-row={emptiest + 2}>
         {#each stretches as stretch, k (k)}
@@ -145,7 +157,14 @@
         {/each}
       </div>
     </div>
-    {#if !hasTimers && among.some(({ layerSteps }) => layerSteps.length)}
+    {#if rows[0] && leases.length}
+      <div class="leases help">
+        {#each leases as timer (timer.name)}
+          <span><Timers {of} row={{ ...rows[0], timers: [timer] }} {tip} /></span>
+          <span class="ellipsis">{timer.help}</span>
+        {/each}
+      </div>
+    {:else if !hasTimers && among.some(({ layerSteps }) => layerSteps.length)}
       <p class="leading help">
         {#if leading?.timers.length}
           Timers of step {(leading.layer ?? 0) + 1}: <Timers {of} row={leading} {tip} />
@@ -171,6 +190,9 @@
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total);
     grid-template-rows: var(--axis) repeat(var(--rows), clamp(16px, 107px / var(--rows), 21px));
     min-height: 124px;
+  }
+  .explained .grid {
+    min-height: 0;
   }
   .phrases .grid {
     --name: 180px;
@@ -257,6 +279,13 @@
     padding: 0 3px;
     background: var(--paper);
     pointer-events: auto;
+  }
+  .leases {
+    display: grid;
+    grid-template: repeat(3, 18px) / auto minmax(0, 1fr);
+    align-items: center;
+    column-gap: 12px;
+    margin-top: 6px;
   }
   .leading {
     display: flex;

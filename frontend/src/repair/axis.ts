@@ -41,15 +41,15 @@ function stepOf(span_s: number): number {
   return LONG_STEPS_S.find((step) => step >= quarter * 0.9) ?? Math.round(quarter / 3600) * 3600
 }
 
-/** Returns the ticks of an axis that is `width` px long. `now` is the position of the time shown, whose label comes first. */
-export function ticksOf(span_s: number, isFault: boolean, now: number, width: number): Tick[] {
+/** Returns the ticks of an axis that is `width` px long and begins at `origin`. `now` is the position of the time shown, whose label comes first. */
+export function ticksOf(span_s: number, origin: string, now: number, width: number): Tick[] {
   const step = stepOf(span_s)
   const [unit, name] = step < 300 ? [1, 's'] : step < 3600 ? [60, 'min'] : [3600, 'h']
   const apart = APART + (name === 'min' ? 14 : 0)
   const every = Math.ceil(apart / Math.max(1, (step / span_s) * width))
   return Array.from({ length: Math.ceil(span_s / step - 0.2) }, (_, k) => {
     const at = (k * step) / span_s
-    const label = k ? `${isFault ? '+' : ''}${(k * step) / unit} ${name}` : isFault ? 'fault' : 'start'
+    const label = k ? `${origin === 'start' ? '' : '+'}${(k * step) / unit} ${name}` : origin
     const hasRoom = k % every === 0 && Math.abs(at - Math.min(1, now)) * width >= apart - 6
     return { at, label: hasRoom ? label : '' }
   })

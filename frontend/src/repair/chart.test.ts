@@ -62,12 +62,12 @@ describe('the axis', () => {
   })
 
   it.each([
-    [20, true, 9.5 / 20, 276, ['fault', '+5 s', '', '+15 s']],
-    [160, false, 0.95, 276, ['start', '40 s', '80 s', '120 s']],
-    [40, true, 3, 100, ['fault', '', '+20 s', '']],
-    [2560, true, 3, 400, ['fault', '+10 min', '+20 min', '+30 min', '']],
-  ])('labels %i s without collisions', (span_s, isFault, now, width, labels) => {
-    expect(ticksOf(span_s, isFault, now, width).map(({ label }) => label)).toEqual(labels)
+    [20, 'fault', 9.5 / 20, 276, ['fault', '+5 s', '', '+15 s']],
+    [160, 'start', 0.95, 276, ['start', '40 s', '80 s', '120 s']],
+    [40, 'fault', 3, 100, ['fault', '', '+20 s', '']],
+    [2560, 'fault', 3, 400, ['fault', '+10 min', '+20 min', '+30 min', '']],
+  ])('labels %i s without collisions', (span_s, origin, now, width, labels) => {
+    expect(ticksOf(span_s, origin, now, width).map(({ label }) => label)).toEqual(labels)
   })
 })
 

@@ -16,8 +16,11 @@ export interface Row {
   timers: readonly LayerTimer[]
 }
 
-/** Returns a row for each judged layer, and a row for the periods without errors if there are any. */
-export function rowsOf(steps: RepairSteps, layers: readonly LayerStep[]): Row[] {
+/**
+ * Returns a row for each judged layer, and a row for the periods without errors if there are any. With `skipsLower`, the top
+ * layer stands alone unless another layer has been wrong.
+ */
+export function rowsOf(steps: RepairSteps, layers: readonly LayerStep[], skipsLower = false): Row[] {
   const { current, totals, sample_s } = steps
   const periodsOf = (layer: number | null): StepPeriod[] => steps.periods.filter((p) => p.layer === layer)
   const isSum = (periods: StepPeriod[], total_s: number): boolean =>
@@ -32,6 +35,7 @@ export function rowsOf(steps: RepairSteps, layers: readonly LayerStep[]): Row[] 
     // A running step ends at the time shown, and not at a sample.
     return { ...row, total: timeText(total_s, state === 'current' ? undefined : sample_s), remark }
   })
+  if (skipsLower && rows.slice(0, -1).every(({ periods }) => !periods.length)) return rows.slice(-1)
   if (!totals.correct_s) return rows
   const periods = periodsOf(null)
   const total = timeText(totals.correct_s, sample_s)

@@ -75,7 +75,7 @@ export interface Scene {
   /** The latest unsubscription, with the ids of its nodes and of the subscribers at which its old entries point now. */
   leaving: Leaving | null
   /** Why a publication has caused duplicates, as a clause. */
-  duplicated?: { number: number; because: Words } | null
+  duplicated?: { number: number; because: Words } | null | undefined
   /** The links that the latest healing has added to the tree. */
   newTreeLinks: readonly (readonly string[])[]
   /** After a fault in a quiet run: the id of a publisher, and the command that publishes. */

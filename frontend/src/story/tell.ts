@@ -103,7 +103,7 @@ function inThePast({ owner, facts }: Scene, story: Story, present: number): Stor
 
 /** Returns the story of a comparison after a fault: the healing times, and the step in which they differ. */
 function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
-  const { words, symbol, key: event, isEarlier } = eventOf(scene)
+  const { words, symbol, key: event, isEarlier = false } = eventOf(scene)
   const course = { lasts: lastingDeed(scene) !== undefined, isEarlier }
   const verdict = comparedVerdict(scene.compared, course)
   const steps = comparedSteps(scene.compared, course)
