@@ -4,11 +4,25 @@ import { PYTHON_MS, codeField, fileButton, fileMenu, withoutPython } from './edi
 import { test } from './fixtures.ts'
 import { expect, live, newRun, showDetails, until } from './page.ts'
 import { findNode } from './palette.ts'
-import { openLesson } from './setup.ts'
+import { goTo, openLesson } from './setup.ts'
 import { story, whyLink } from './story.ts'
 import { clock, layersButton, play } from './time.ts'
 
 test.use({ python: true })
+
+test('in a lesson, Code opens the lesson’s protocol and not the draft of an exercise @slow', async ({
+  page,
+  context,
+}) => {
+  await withoutPython(context)
+  await page.goto('/#lesson.stop-duplicates')
+  await expect(fileButton(page)).toContainText('stop-duplicates.py')
+  await goTo(page, 'Learn') // from the code to the exercise's text
+  const panel = await openLesson(page, 'Gone without a word')
+  await expect(panel.getByRole('button', { name: 'Run it' })).toBeEnabled()
+  await goTo(page, 'Code')
+  await expect(fileButton(page)).toContainText('psvr.py')
+})
 
 test('a student fails an exercise, looks at the failing run, and solves it @slow @covers:views', async ({
   page,

@@ -20,6 +20,13 @@ import { goTo, goToStep, openLesson } from './setup.ts'
 import { choosePane, expectPane } from './stage.ts'
 import { status, story } from './story.ts'
 
+const PROJECTORS = [
+  [1280, 720],
+  [1280, 800],
+  [1366, 650],
+  [1024, 768],
+] as const
+
 const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question for the audience' })
 
 /** Returns the vertical extent of the nodes in a picture, and their radius, in px. */
@@ -174,6 +181,49 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   await goTo(page, 'Play')
   await expect(title(student, steps.length - 1)).toBeHidden()
   await expect(story(student)).toBeVisible()
+})
+
+test('a poll with its votes fits the projector, and leaves the pictures their room @slow', async ({
+  page,
+}) => {
+  // A window in full screen cannot be resized.
+  await page.addInitScript(() => void (Element.prototype.requestFullscreen = () => Promise.resolve()))
+  const button = (name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+  async function expectFit(): Promise<void> {
+    await button('Show the answers').click()
+    await expect(page.getByTestId('votes').first()).toBeAttached()
+    for (const [width, height] of PROJECTORS) {
+      await page.setViewportSize({ width, height })
+      await expect(poll(page)).toBeInViewport({ ratio: 0.99 })
+      const [votes, map] = [
+        (await poll(page).boundingBox())!,
+        (await page.getByRole('application').first().boundingBox())!,
+      ]
+      expect(votes.x + votes.width <= map.x || votes.y + votes.height <= map.y).toBe(true)
+      expect(map.height, `at ${width}×${height}`).toBeGreaterThan(0.33 * height)
+    }
+  }
+  await page.goto('/#lesson.leases.4')
+  await live(page)
+  await button('Present').click()
+  await button('Ask').click()
+  await button(/^Ask: /).click()
+  await expectFit()
+
+  await test.step('the most options, above both pictures', async () => {
+    await button('Exit').click()
+    await goTo(page, 'Play')
+    await button('Present').click()
+    await button('Ask').click()
+    await button('A choice').click()
+    const options = Array.from(
+      { length: 8 },
+      (_, k) => `${k}: the publication reaches only the nearest subscribers`,
+    )
+    await page.getByRole('textbox', { name: /choices/ }).fill(options.join('\n'))
+    await page.getByRole('dialog').getByRole('button', { name: 'Ask', exact: true }).click()
+    await expectFit()
+  })
 })
 
 test('a student finds the hidden fault in a shared run @slow', async ({ page, context }) => {

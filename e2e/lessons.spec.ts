@@ -144,6 +144,7 @@ test.describe('lessons', () => {
     await page.goto('/#lesson.leases.8')
     await live(page)
     await expect(challenge.getByRole('button', { name: 'Run it' })).toBeEnabled()
+    await expect(story(page), 'the misses of the earlier steps').toBeHidden()
 
     await test.step('a command before the challenge is refused with its reason', async () => {
       await stepBack()
@@ -155,6 +156,7 @@ test.describe('lessons', () => {
 
     await test.step('after Undo, the next attempt gets its own verdict', async () => {
       await attempt('J')
+      await expect(story(page)).toBeVisible()
       await runIt()
       await expect(verdict).toContainText('No subscriber in reach missed it')
       await page.keyboard.press('u')

@@ -20,11 +20,11 @@
   const name = $derived(shown.name)
   const lesson = $derived(loaded?.name === name ? loaded : undefined)
   const step = $derived(lesson?.steps[shown.step - 1])
+  const isChallenge = $derived(Boolean(lesson?.challenge) && step === lesson?.steps.at(-1))
   const key = $derived(`${name}.${shown.step}`)
   /** After a challenge with reordered messages, the closing text is about a search that only the presenter sees. */
   const hidesConclusion = $derived(
-    step === lesson?.steps.at(-1) &&
-      (shown.solved_with ? lesson?.challenge?.reorders : lesson?.challenge?.hides_closing_text),
+    isChallenge && (shown.solved_with ? lesson?.challenge?.reorders : lesson?.challenge?.hides_closing_text),
   )
   const { unsent } = $derived(session.ownVote)
 
@@ -38,7 +38,10 @@
         () => undefined,
       )
   })
-  showOnly(() => step)
+  showOnly(
+    () => step,
+    () => isChallenge,
+  )
 
   function choose(option: number): void {
     choices[key] = option
@@ -59,7 +62,7 @@
     {#snippet place()}<p class="place">
         {lesson.title} · Step {shown.step} of {lesson.steps.length}
       </p>{/snippet}
-    {#if lesson.challenge && step === lesson.steps.at(-1)}
+    {#if isChallenge}
       <div role="status">
         {#if shown.solved_with}
           <p class="solved heading" {@attach (line) => line.scrollIntoView({ block: 'nearest' })}>

@@ -81,6 +81,7 @@
 
 <section
   aria-label="Question for the audience"
+  data-poll
   {@attach (element) => element.scrollIntoView({ block: 'nearest' })}
 >
   <Options

@@ -52,6 +52,7 @@
 
   showOnly(
     () => lesson?.step ?? (exercise ? undefined : LOADING),
+    () => lesson?.isChallenge ?? false,
     () => lesson?.left ?? false,
   )
 

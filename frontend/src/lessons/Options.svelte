@@ -75,6 +75,10 @@
     order: 1;
     flex-basis: 100%;
   }
+  /* Many long options need fewer lines in two columns. */
+  :global(.learning-above) .options:has(> :nth-child(5)) > label {
+    max-width: calc(50% - 0.25em);
+  }
   label {
     position: relative;
     display: flex;

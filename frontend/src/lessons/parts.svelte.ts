@@ -1,6 +1,8 @@
 /** Reduces the screen to the parts that a lesson's step needs. */
 import { untrack } from 'svelte'
 import { MediaQuery } from 'svelte/reactivity'
+import { faultTimeOf, hasRepair } from '../repair/hasRepair'
+import { run } from '../run/run.svelte'
 import { ui, type ScreenPart } from '../state/openPanels.svelte'
 import { media } from '../util/media.svelte'
 import type { LessonStep } from '../wire/messages.gen'
@@ -16,16 +18,28 @@ export const phone = $state<{ layout: PhoneLayout | null }>({ layout: null })
 
 /**
  * Shows only the screen parts that `step` needs, while the calling component lives. While `explores` is true, the whole
- * screen is shown.
+ * screen is shown. A challenge omits the story while it is about a fault of an earlier step, whose misses would look like
+ * the student's.
  */
-export function showOnly(step: () => Needs | undefined, explores: () => boolean = () => false): void {
+export function showOnly(
+  step: () => Needs | undefined,
+  isChallenge: () => boolean,
+  explores: () => boolean = () => false,
+): void {
   const needs = $derived(explores() ? undefined : step())
   const tall = new MediaQuery('min-height: 820px')
+  const omitsStory = $derived(
+    isChallenge() &&
+      hasRepair(run) &&
+      !run.looksBack &&
+      faultTimeOf(run.state?.recovery) < (needs?.start ?? 0),
+  )
   $effect(() => {
     if (!needs) return
-    const fitted = media.phone ? onPhone(needs.show, tall.current) : null
+    const show = needs.show.filter((part) => part !== 'story' || !omitsStory)
+    const fitted = media.phone ? onPhone(show, tall.current) : null
     phone.layout = fitted?.layout ?? null
-    ui.parts = fitted?.parts ?? needs.show
+    ui.parts = fitted?.parts ?? show
     ui.stepStart = needs.start
     ui.labels = needs.labels
     ui.pointed = needs.point

@@ -1,5 +1,6 @@
 <!-- Shows a lesson, an exercise, the presenter's step or a poll beside the run, or above it on a projector. -->
 <script lang="ts">
+  import { fitColumn } from '../hall/fitColumn'
   import Followed from '../hall/Followed.svelte'
   import Poll from '../hall/Poll.svelte'
   import Lessons from '../lessons/Lessons.svelte'
@@ -19,7 +20,11 @@
   {#if session.poll}<div class="alone scroll">{@render poll(null)}</div>{/if}
 {/snippet}
 
-<aside class={['lessons', phone.layout]} aria-label={ui.lesson || followed ? 'Lessons' : 'Poll'}>
+<aside
+  class={['lessons', phone.layout]}
+  aria-label={ui.lesson || followed ? 'Lessons' : 'Poll'}
+  {@attach ui.presenting && fitColumn}
+>
   {#if ui.lesson}<Lessons {poll}>{@render pollAlone()}</Lessons>
   {:else if followed}<Followed shown={followed} {poll}>{@render pollAlone()}</Followed>
   {:else}{@render pollAlone()}{/if}
@@ -90,7 +95,7 @@
     --side: 28px;
     --top: 2vh;
     --gap: 1.1vh;
-    --t2: clamp(15px, min(2.1vw, 2.8vh), 32px);
+    --t2: max(15px, var(--fit, 1) * min(2.1vw, 2.8vh, 32px));
     --t4: calc(1.6 * var(--t2));
     --leading: 1.3;
     font-size: max(13px, 0.78 * var(--t2));
@@ -104,10 +109,15 @@
     --flow: row wrap;
     --top: 1vh;
     --gap: 0.8vh;
-    --control: 40px;
+    --control: calc(var(--fit, 1) * 40px);
+  }
+  /* The type shrinks before a poll takes more of the pictures' height. */
+  :global(.learning-above) aside:has(:global([data-poll])) {
+    max-height: max(33dvh, 65dvh - 200px);
   }
   :global(.text-beside) aside {
-    --gap: 1.8vh;
-    --t2: clamp(15px, min(1.9vw, 2.7vh), 32px);
+    --gap: calc(var(--fit, 1) * 1.8vh);
+    --control: calc(var(--fit, 1) * 46px);
+    --t2: max(15px, var(--fit, 1) * min(1.9vw, 2.7vh, 32px));
   }
 </style>
