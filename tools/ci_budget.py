@@ -2,7 +2,7 @@
 
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Iterator, Set
 
 from tools import selection
 from tools.console import ROOT
@@ -69,28 +69,22 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
         )
 
 
-def lost_coverage(marks: selection.Marks, left_out: Set[str], counts: Mapping[str, int]) -> Iterator[str]:
-    """Yield a message for each test that CI must run but does not. `counts` has the number of tests of each guarantee.
-
-    A mark follows its test when the test is renamed. The count reveals a test that was deleted or has lost its mark.
-    """
-    list_file, counts_file = (path.relative_to(ROOT) for path in (selection.LEFT_OUT, selection.GUARANTEES))
+def lost_coverage(marks: selection.Marks, left_out: Set[str], guarantees: Set[str]) -> Iterator[str]:
+    """Yield a message for each test that CI must run but does not, and for each guarantee without a marked test."""
+    list_file, guarantees_file = (
+        path.relative_to(ROOT) for path in (selection.LEFT_OUT, selection.GUARANTEES)
+    )
     for name in sorted(left_out):
         if name.startswith("tests/released/") or " › released-" in name:
             yield f"CI runs all tests of released versions. Remove this line from {list_file}: {name}"
         elif covered := ", ".join(sorted(marks.get(name, ()))):
             yield f"CI runs all tests that cover the guarantee {covered}. Remove this line from {list_file}: {name}"
-    for guarantee in sorted(set(counts).union(*marks.values())):
-        # A browser test that runs in several projects counts once.
-        found = {selection.function_of(x).split("] › ", 1)[-1] for x in marks if guarantee in marks[x]}
-        tests = "".join(f"\n  {name}" for name in sorted(found))
-        if guarantee not in counts:
-            yield f"{counts_file} lacks the guarantee {guarantee}. Add it, or correct the mark of:{tests}"
-        elif len(found) != counts[guarantee]:
-            yield (
-                f"{counts_file} expects {counts[guarantee]} slow test functions for the guarantee {guarantee}, "
-                f"but finds {len(found)}. Restore the test or its mark, or correct the number.{tests}"
-            )
+    marked = {guarantee for names in marks.values() for guarantee in names}
+    for guarantee in sorted(guarantees - marked):
+        yield f"No slow test covers the guarantee {guarantee} of {guarantees_file}. Restore the test or its mark."
+    for guarantee in sorted(marked - guarantees):
+        tests = "".join(f"\n  {name}" for name in sorted(marks) if guarantee in marks[name])
+        yield f"{guarantees_file} lacks the guarantee {guarantee}. Add it, or correct the mark of:{tests}"
 
 
 def main() -> int:

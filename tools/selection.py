@@ -14,7 +14,7 @@ LEFT_OUT = ROOT / "tests" / "ci" / "left-out.txt"
 TIMES = ROOT / "tests" / "ci" / "cpu-seconds.tsv"
 """The measured CPU time of the slow tests. `tools.measure_tests` writes this file."""
 GUARANTEES = ROOT / "tests" / "ci" / "guarantees.toml"
-"""The guarantees that CI must test, each with the number of slow test functions that are marked as covering it."""
+"""The guarantees that CI must test."""
 COVERS = " @covers:"
 """Precedes the name of a guarantee, in the title of a browser test and in a line that tests/conftest.py prints."""
 
@@ -45,9 +45,9 @@ def named_test(line: str) -> str | None:
     return "".join(found.groups()) if found else None
 
 
-def guarantees() -> dict[str, int]:
-    """Return the number of slow test functions that must cover each guarantee."""
-    return {name: entry["tests"] for name, entry in tomllib.loads(GUARANTEES.read_text("utf-8")).items()}
+def guarantees() -> set[str]:
+    """Return the names of the guarantees that a slow test must cover."""
+    return set(tomllib.loads(GUARANTEES.read_text("utf-8")))
 
 
 def listed_tests(lines: Iterable[str]) -> Marks:

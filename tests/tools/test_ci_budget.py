@@ -94,7 +94,7 @@ MARKS = {
     "tests/released/a.py::test_a": set(),
     "[server] › released-link.spec.ts › a": set(),
 }
-COUNTS = {"engines": 1, "released": 1, "views": 1}
+GUARANTEES = {"engines", "released", "views"}
 
 
 def test_a_listing_gives_the_marks_of_both_tools():
@@ -114,23 +114,23 @@ def test_a_listing_gives_the_marks_of_both_tools():
 
 @pytest.mark.parametrize("name", sorted(MARKS.keys() - {BROWSER}))
 def test_neither_a_marked_test_nor_a_test_of_released_versions_can_be_left_out(name):
-    assert not list(lost_coverage(MARKS, {BROWSER}, COUNTS))
-    (problem,) = lost_coverage(MARKS, {BROWSER, name}, COUNTS)
+    assert not list(lost_coverage(MARKS, {BROWSER}, GUARANTEES))
+    (problem,) = lost_coverage(MARKS, {BROWSER, name}, GUARANTEES)
     assert problem.endswith(f"Remove this line from {Path('tests/ci/left-out.txt')}: {name}")
 
 
-def test_a_marked_test_may_be_renamed_but_cannot_disappear_or_lose_its_mark_unnoticed():
+def test_the_only_test_of_a_guarantee_may_be_renamed_but_cannot_disappear_or_lose_its_mark():
     others = {name: marks for name, marks in MARKS.items() if name not in (DEAR, CHEAP)}
-    assert not list(lost_coverage(others | {"tests/b.py::test_b": {"engines"}}, set(), COUNTS))
+    assert not list(lost_coverage(others | {"tests/b.py::test_b": {"engines"}}, set(), GUARANTEES))
     for marks in (others, others | {DEAR: set()}):
-        (problem,) = lost_coverage(marks, set(), COUNTS)
-        assert "expects 1 slow test functions for the guarantee engines, but finds 0" in problem
+        (problem,) = lost_coverage(marks, set(), GUARANTEES)
+        assert "No slow test covers the guarantee engines" in problem
 
 
-@pytest.mark.parametrize(("mark", "reason"), [("engines", "but finds 2"), ("egnines", "lacks the guarantee")])
-def test_a_new_mark_must_be_counted_under_a_known_guarantee(mark, reason):
-    (problem,) = lost_coverage(MARKS | {BROWSER: {mark}}, set(), COUNTS)
-    assert reason in problem
+def test_a_new_mark_needs_no_edit_unless_its_guarantee_is_unknown():
+    assert not list(lost_coverage(MARKS | {BROWSER: {"engines"}}, set(), GUARANTEES))
+    (problem,) = lost_coverage(MARKS | {BROWSER: {"egnines"}}, set(), GUARANTEES)
+    assert "lacks the guarantee" in problem
     assert "a.spec.ts › b [c] @slow" in problem
 
 

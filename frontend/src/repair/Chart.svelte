@@ -44,6 +44,11 @@
   const origin = $derived(isChange ? 'change' : from_s > 0 ? 'fault' : 'start')
   const leaving = $derived(isChange && among.length === 1 ? of.routes?.unsubscription : null)
   const rows = $derived(steps ? rowsOf(steps, of.layerSteps, leaving?.nodes.length === 1) : [])
+  /** Names the origin of the axis, which has room only for a short name. */
+  const left = $derived.by(() => {
+    const [name, other] = leaving?.nodes.map((v) => of.world.names[v]) ?? []
+    return name && name.length <= 2 && !other && leaving?.t === from_s ? `${name} left` : null
+  })
   /** The only row leaves room to explain the timers of its leases. */
   const leases = $derived(
     rows.length === 1 && leaving && of.routes?.leases ? leaseTimers(of.routes.leases) : [],
@@ -78,10 +83,13 @@
   bind:clientWidth={width}
 >
   {#if width && (rows.length || publishes)}
-    <div class="grid" style:--rows={rows.length + Number(publishes) + Number(Boolean(old))}>
+    <div
+      class={['grid', old && 'wastes']}
+      style:--rows={rows.length + Number(publishes) + Number(Boolean(old))}
+    >
       <div class="backdrop" aria-hidden="true" data-span={span_s} bind:clientWidth={plotWidth}>
         <Backdrop
-          ticks={ticksOf(span_s, origin, at(now_s), plotWidth)}
+          ticks={ticksOf(span_s, left ?? origin, at(now_s), plotWidth)}
           now={at(now_s)}
           isPast={of.looksBack}
           healed={steps?.relapses && steps.correct_since_s !== null ? at(steps.correct_since_s) : null}
@@ -142,7 +150,9 @@
           </div>
         {/if}
         {#if old}
-          <div role="row" style:--row={rows.length + 3}><Transmissions {old} {bars} /></div>
+          <div role="row" style:--row={rows.length + 3}>
+            <Transmissions {old} {bars} isBrief={!hasPhrases} />
+          </div>
         {/if}
       </div>
       <div class="stretches" style:grid-row={emptiest + 2}>
@@ -197,6 +207,9 @@
   .phrases .grid {
     --name: 180px;
     --total: 90px;
+  }
+  .phrases .grid.wastes {
+    --total: 120px;
   }
   .wide .grid {
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 240px;

@@ -4,7 +4,7 @@
   import type { OldEntries } from '../wire/messages.gen'
   import type { Bar } from './publicationBars'
 
-  let { old, bars }: { old: OldEntries; bars: readonly Bar[] } = $props()
+  let { old, bars, isBrief }: { old: OldEntries; bars: readonly Bar[]; isBrief: boolean } = $props()
 
   /** The width of a digit, and the gap between two numbers, px. */
   const [DIGIT, GAP] = [7, 4]
@@ -29,7 +29,7 @@
   {/each}
 </div>
 <div role="cell" class="total" data-testid="wasted">
-  {#if old.wasted}<b class="wasted">{count(old.wasted)}</b> in vain{/if}
+  {#if old.wasted}<b class="wasted">{count(old.wasted)}</b> {isBrief ? 'in vain' : 'served nobody'}{/if}
 </div>
 
 <style>

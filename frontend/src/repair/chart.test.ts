@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { TalliedPublication } from '../run/measures/deliveryRatio'
 import type { LayerStep, RepairSteps, RunState, StepPeriod } from '../wire/messages.gen'
 import { spanOf, ticksOf } from './axis'
+import { episodeOf } from './episode'
 import { hasRepair } from './hasRepair'
 import { missesText, periodOf } from './misses'
 import { earlierNote, stretchesOf } from './notes'
@@ -121,6 +122,28 @@ it('names relapses, periods that are left out, and errors from before the fault'
   ])
   expect(earlierNote(HEALED)).toBeNull()
   expect(earlierNote(stepsOf([[2, 1, 'earlier']]))?.text).toBe('wrong before the fault')
+})
+
+describe('a change of subscriptions at 100 s', () => {
+  const reading = { kind: 'subscription', counted_from_s: 100, correct_since_s: null, final: false } as const
+  const rowsAfter = (...lengths: Period[]) => {
+    const { steps } = episodeOf({ reading, steps: stepsOf([[4, 0], [36.1, null], ...lengths]) })
+    return rowsOf(steps!, LAYERS, true).map(({ phrase, total, periods }) => [
+      phrase,
+      total,
+      periods[0]?.from_s,
+    ])
+  }
+
+  it('begins the chart anew, with the top layer alone and without the wait for the first sample', () =>
+    expect(rowsAfter([4.9, 2, 'subscription'])).toEqual([['c', '5.0 s', 100]]))
+
+  it('has all rows once a lower layer has been wrong', () =>
+    expect(rowsAfter([4.9, 2, 'subscription'], [1, 0, 'relapse']).map(([, total]) => total)).toEqual([
+      '1.0 s',
+      '',
+      '5.0 s',
+    ]))
 })
 
 it('is shown after a fault and between relapses, but never for a hidden fault', () => {

@@ -18,10 +18,12 @@ export function hasRepair({ state, hunting }: Pick<Run, 'state' | 'hunting'>): b
   return !hunting && (reading?.kind === 'fault' || hasRelapsed)
 }
 
-/** Whether the latest episode began with an unsubscription, or includes one. */
-export const hasLeft = ({ summary, routes }: Pick<Run, 'summary' | 'routes'>): boolean =>
-  summary?.stopwatch.kind === 'subscription' &&
-  (summary.stopwatch.cause?.spreads === 'Unsubscription' || Boolean(routes?.unsubscription))
+/** Whether the latest episode has an unsubscription, in a protocol whose judged routes lie above other layers. */
+function hasLeft({ summary, routes }: Pick<Run, 'summary' | 'routes'>): boolean {
+  if (summary?.stopwatch.kind !== 'subscription' || summary.judgedUpTo || summary.layers.length < 2)
+    return false
+  return summary.stopwatch.cause?.spreads === 'Unsubscription' || Boolean(routes?.unsubscription)
+}
 
 /** Whether a single run has a chart beside its story. */
 export const hasChart = (run: Pick<Run, 'state' | 'hunting' | 'summary' | 'routes'>): boolean =>

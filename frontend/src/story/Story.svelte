@@ -168,7 +168,13 @@
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <div
-  class={['story-line', ui.presenting && 'large', story?.places && 'places', story?.main.symbol && 'faulty']}
+  class={[
+    'story-line',
+    ui.presenting && 'large',
+    story?.places && 'places',
+    story?.main.symbol && 'faulty',
+    run.summary?.stopwatch.kind,
+  ]}
   role="group"
   aria-label="What happened"
   data-testid="story"
@@ -436,7 +442,21 @@
       line-height: 17px;
     }
   }
+  /* The old entries of an unsubscription need a second line. */
+  @container story (min-width: 561px) and (min-height: 101px) {
+    .story-line.places.subscription:not(.large) {
+      --sentence: 18px;
+      --step-lines: 2;
+      --apart: 3px;
+      font-size: 13px;
+      line-height: 18px;
+    }
+  }
   @container story (max-width: 560px) and (min-height: 168px) {
+    .story-line.places.subscription:not(.large) {
+      --step-lines: 3;
+      --publication-lines: 2;
+    }
     .story-line.places:not(.large) {
       --publication-lines: 3;
     }

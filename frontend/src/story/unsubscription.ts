@@ -34,7 +34,7 @@ function sentText(scene: Scene, { ids, sent, is_silent, leaving_text }: Leaving)
   if (ids.length !== 1 || (!sent && !is_silent)) return ''
   const messages = sent?.map(({ message, count: k }) => plural(k, `${message} message`)) ?? []
   const what = andList(messages) || 'no message'
-  const when = is_silent || messages.length ? 'to unsubscribe' : 'at once'
+  const when = is_silent || messages.length ? 'to unsubscribe' : 'when it unsubscribed'
   return joined(
     plainText(sentence(say`${nodeWords(ids[0] ?? '', scene.name)} sent ${what} ${when}`)),
     leaving_text,
@@ -49,18 +49,17 @@ function agesText({ positions, fresh, stale, with_candidate }: OldEntries): stri
     fresh && stale
       ? `${entries(fresh)} ${are(fresh)} fresh, ${count(stale)} ${are(stale)} stale`
       : `${all} ${are(positions.length)} ${fresh ? 'still fresh' : 'stale'}`
-  return with_candidate
-    ? `${states}, and ${count(with_candidate)} ${have(with_candidate)} a candidate.`
-    : `${states}.`
+  if (!with_candidate) return `${states}.`
+  const who = with_candidate < positions.length ? `${count(with_candidate)} ` : fresh && stale ? 'all ' : ''
+  return `${states}, and ${who}${have(with_candidate)} a candidate.`
 }
 
 /** Says what has become of the entries that were old. */
 function replacedText(scene: Scene, { nextIds }: Leaving, { positions, replaced }: OldEntries): string {
   if (!replaced?.count) return ''
   const { count: k, expired, empty } = replaced
-  const verb = expired === k ? 'expired' : 'changed'
-  if (positions.length) return `${count(k)} more ${have(k)} ${verb}.`
-  const all = `${share(k, k, 'entry', 'entries')} ${verb}`
+  if (positions.length) return `${plural(k, 'other')} no longer point${k > 1 ? '' : 's'} at it.`
+  const all = `${share(k, k, 'entry', 'entries')} ${expired === k ? 'expired' : 'changed'}`
   if (empty) return `${all}, and ${count(empty)} ${are(empty)} empty now.`
   // A wrong entry may point at a position that no subscriber has.
   const isOne = nextIds.length === 1 && !replaced.wrong
