@@ -38,7 +38,7 @@ LAST_S = 1.0
 """The virtual time at the end of a fast-forward that the interpreted engine simulates instead of the compiled engine."""
 STEPS = 10_000
 """About this many events are simulated one by one to reach a certain event."""
-SHORT_EVENTS = 100_000
+SHORT_EVENTS = 60_000
 """A replay of up to this number of events is short enough to run between two slices of a session."""
 LONG_EVENTS, SPEED_UP = 200_000, 20.0
 """A replay of `LONG_EVENTS` events or more uses the compiled engine, unless that must cover `SPEED_UP` times the time."""

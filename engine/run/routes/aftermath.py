@@ -7,7 +7,7 @@ other rules of the routing layer are watched from then on, until no entry has be
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from engine.core.declare import NONE, Layer
 from engine.run import views
@@ -20,38 +20,45 @@ from engine.run.run import Run
 
 QUIET_S = 30.0
 """After this time without an old entry, no message is in flight that could make an entry old."""
+CLOSE_S = 0.5
+"""An unsubscription so soon after another gets no history, because beginning one reads the tables of all nodes."""
 Name = tuple[int, int]
 """An entry's node and position."""
 _Cause = Literal["check", "message", "timer"]
 
 
 @dataclass
-class Aftermath:
-    """What has happened since `node` unsubscribed at time `t`, when it had these `positions` on the ring of `root`.
+class History:
+    """The fate of the entries that point at `node`. It holds while all nodes keep their `roots` and `positions`."""
 
-    It refers to no run, so the watch of an identical run can continue it.
-    """
-
-    t: float
     node: int
     channel: int
-    root: int
-    positions: list[int]
+    roots: list[int]
+    positions: list[list[int]]
     waste: WasteLog
     busy_t: float  # when an entry was last old, or a copy that used one was last handled
-    sent: list[SentMessages] | None = None
-    is_watched: bool = False
+    is_watched: bool = True
+    is_renumbered: bool = False
     old: dict[Name, RingEntry] = field(default_factory=dict)  # as the latest rule has left them
     replaced: dict[Name, Replacement] = field(default_factory=dict)
     candidates: dict[Name, tuple[int, float]] = field(default_factory=dict)  # of old entries: position, since
 
 
-class _EntryWatch(RuleWatch[None]):
-    """Continues an aftermath with the rules of the routing layer."""
+class Aftermath(NamedTuple):
+    """What has happened since `node` unsubscribed. It refers to no run, so an identical run can continue it."""
 
-    def __init__(self, run: Run, layer: Layer, aftermath: Aftermath) -> None:
+    t: float
+    node: int
+    sent: list[SentMessages] | None
+    history: History | None
+
+
+class _EntryWatch(RuleWatch[None]):
+    """Continues a history with the rules of the routing layer."""
+
+    def __init__(self, run: Run, layer: Layer, history: History) -> None:
         super().__init__(run)
-        self._layer, self._aftermath, spec, leases = layer, aftermath, run.protocol, leases_of(layer)
+        self._layer, self._history, spec, leases = layer, history, run.protocol, leases_of(layer)
         self._starts = {m.type: m.interval[0] for m in spec.messages if m.has_interval}
         self._quiet_s = run.scaled_time(QUIET_S)
         for kind, message in enumerate(spec.messages):
@@ -66,14 +73,14 @@ class _EntryWatch(RuleWatch[None]):
     def _handle(
         self, name: str, is_returned: bool, _: int, v: int, __: int, m: Any, call: Callable[[], range]
     ) -> None:
-        sim, aftermath, first = self.sim, self._aftermath, len(self.sim.trace)
-        waste, consequences = aftermath.waste, call()
+        sim, history, first = self.sim, self._history, len(self.sim.trace)
+        waste, consequences = history.waste, call()
         self.look(v, "message", name)
         if hasattr(m, "publication"):
             parent = waste.attempt(v, m) if is_returned else waste.behind(sim.cause)
             waste.note(parent, consequences, sim.trace[first:], partial(self._old_position, v))
             if parent is not None:
-                aftermath.busy_t = sim.now
+                history.busy_t = sim.now
 
     def _old_position(self, v: int, m: Any) -> int:
         """Return the position from which node v sends the message m if its entry there is old, or else NONE."""
@@ -81,38 +88,37 @@ class _EntryWatch(RuleWatch[None]):
         if start is None or (p := self.simulation.deliveries.get(m.publication)) is None:
             return NONE
         position = int(getattr(m, start))
-        return (
-            position
-            if p.channel == self._aftermath.channel and (v, position) in self._aftermath.old
-            else NONE
-        )
+        return position if p.channel == self._history.channel and (v, position) in self._history.old else NONE
 
     def _after_timer(self, is_check: bool, v: int) -> None:
-        aftermath = self._aftermath
+        history = self._history
         self.look(v, "check" if is_check else "timer")
-        if aftermath.old:
-            aftermath.busy_t = self.sim.now
-        elif self.sim.now - aftermath.busy_t > self._quiet_s:
-            aftermath.is_watched = False
+        if history.old:
+            history.busy_t = self.sim.now
+        if history.is_renumbered or self.sim.now - history.busy_t > self._quiet_s:
+            history.is_watched = False
             self.stop()
 
     def look(self, v: int, cause: _Cause, message: str = "") -> None:
         """Note how the rule that has just run has changed node v's entries."""
-        aftermath, now = self._aftermath, self.sim.now
-        is_on_ring = roots_of(self.simulation)[v] == aftermath.root
-        for entry in entries_at(self.simulation, self._layer, v, aftermath.channel):
+        history, now = self._history, self.sim.now
+        entries = entries_at(self.simulation, self._layer, v, history.channel)
+        if [entry["position"] for entry in entries] != history.positions[v]:
+            history.is_renumbered = True
+        targets = history.positions[history.node] if history.roots[v] == history.roots[history.node] else ()
+        for entry in entries:
             name = v, entry["position"]
-            before = aftermath.old.get(name)
-            if is_on_ring and entry["next"] in aftermath.positions:
-                aftermath.old[name] = entry
-                aftermath.replaced.pop(name, None)
+            before = history.old.get(name)
+            if entry["next"] in targets:
+                history.old[name] = entry
+                history.replaced.pop(name, None)
                 if before is None or before["candidate"] != entry["candidate"]:
-                    aftermath.candidates.pop(name, None)
+                    history.candidates.pop(name, None)
                     if before is not None and cause == "message":
-                        aftermath.candidates[name] = entry["candidate"], now
+                        history.candidates[name] = entry["candidate"], now
             elif before is not None:
-                del aftermath.old[name]
-                aftermath.replaced[name] = _replacement(before, entry["next"], now, cause, message)
+                del history.old[name]
+                history.replaced[name] = _replacement(before, entry["next"], now, cause, message)
 
 
 def _replacement(before: RingEntry, after: int, now: float, cause: _Cause, message: str) -> Replacement:
@@ -141,30 +147,29 @@ class UnsubscriptionWatch(RuleWatch[None]):
                 self.wrap(self.sim.kinds[request.type], self._request, always=True)
 
     def _request(self, _: int, v: int, __: int, m: Any, call: Callable[[], range]) -> None:
-        sim, simulation, channel, counts = self.sim, self.simulation, m[0], list(self.sim.counts)
-        root, positions = roots_of(simulation)[v], views.positions(simulation)[v]
-        aftermath = Aftermath(sim.now, v, channel, root, positions, WasteLog(sim.now, channel), sim.now)
-        aftermath.is_watched = self._layer is not None
-        consequences = call()
-        self.continue_with(aftermath)
-        if self._entries is not None:
-            for w in working(simulation):
-                self._entries.look(w, "timer")
+        sim, simulation, counts = self.sim, self.simulation, list(self.sim.counts)
+        consequences, history = call(), None
+        if self._layer is not None and (self.aftermath is None or sim.now - self.aftermath.t >= CLOSE_S):
+            roots, positions = list(roots_of(simulation)), views.positions(simulation)
+            history = History(v, m[0], roots, positions, WasteLog(sim.now, m[0]), sim.now)
         sent: list[SentMessages] = [
             {"message": message.name, "count": after - before}
             for message, before, after in zip(self.run.protocol.messages, counts, sim.counts, strict=True)
             if after > before and message.shape != "local"
         ]
         # A rule that has only set a timer may send its messages later.
-        aftermath.sent = sent if sent or not consequences else None
+        self.continue_with(Aftermath(sim.now, v, sent if sent or not consequences else None, history))
+        if self._entries is not None:
+            for w in working(simulation):
+                self._entries.look(w, "timer")
 
     def continue_with(self, aftermath: Aftermath | None) -> None:
         """Forget the previous aftermath, and record this one from now on."""
         if self._entries is not None:
             self._entries.stop()
         self.aftermath, self._entries = aftermath, None
-        if aftermath is not None and aftermath.is_watched and self._layer is not None:
-            self._entries = _EntryWatch(self.run, self._layer, aftermath)
+        if aftermath and aftermath.history and aftermath.history.is_watched and self._layer is not None:
+            self._entries = _EntryWatch(self.run, self._layer, aftermath.history)
 
     def stop(self) -> None:
         self.continue_with(None)

@@ -61,8 +61,13 @@ class RouteFacts:
         if (layer := self._layer) is None:
             return RingFacts(unsubscription=leaving)
         tables, names = _Tables(run, layer), run.channels
-        is_repair = tables.is_lowest_wrong and run.recoveries.last_fault.kind == "fault"
-        is_repair = is_repair and run.recoveries.last_fault.end is None
+        fault, have_several_left = (
+            run.recoveries.last_fault,
+            departure is not None and len(departure.nodes) > 1,
+        )
+        is_repair = tables.is_lowest_wrong and (
+            have_several_left or (fault.kind == "fault" and fault.end is None)
+        )
         channel = self._subscriptions.channel() if self._subscriptions else NONE
         if departure is not None and leaving is not None:
             tables.add_to(leaving, departure, aftermath)
@@ -141,9 +146,9 @@ class _Tables:
             return
         leaving["wrong_entries"] = sum(entry["is_wrong"] for entry in entries)
         if self.is_ring_correct and len(departure.nodes) == 1:
-            [v] = departure.nodes
+            [v], history = departure.nodes, aftermath.history if aftermath else None
             leaving["old"] = unsubscriptions.old_entries(
-                self._run, v, entries, self.owners, self.rules(v), aftermath
+                self._run, v, entries, self.owners, self.rules(v), history
             )
 
 

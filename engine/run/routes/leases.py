@@ -46,6 +46,8 @@ def lease_rules(spec: ProtocolSpec, layer: Layer, st: Any, v: int) -> LeaseRules
     """Describe the layer's leases with the times of node v."""
     if (leases := leases_of(layer)) is None:
         return None
+    if not hasattr(getattr(st, layer.key), leases.renewed):
+        return None
     stale_s, expiry_s = _limits_s(leases, st, v)
     period = layer.every[leases.check]
     return {

@@ -171,7 +171,12 @@ class RingEntries(TypedDict):
         Field(description="the latest, until the next publication or a renumbering of the ring"),
     ]
     is_repair: NotRequired[
-        Annotated[bool, _optional("after a fault, the routes are the lowest layer that is wrong")]
+        Annotated[
+            bool,
+            _optional(
+                "the routes are the lowest wrong layer, after a fault or after several nodes have left"
+            ),
+        ]
     ]
     focus: NotRequired[
         Annotated[

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE
-from engine.run.routes.aftermath import Aftermath
+from engine.run.routes.aftermath import Aftermath, History
 from engine.run.routes.entries import Owners
 from engine.run.routes.leases import leaving_of
 from engine.run.routes.types import LeaseRules, OldEntries, ReplacedEntries, RingEntry, Unsubscription
@@ -34,33 +34,36 @@ def latest_departure(run: Run) -> Departure | None:
     commands, simulation = run.disturbances(), run.simulation
     if not commands or not isinstance(last := commands[-1], Unsubscribe):
         return None
-    channel, nodes, t = last.number(simulation), list[int](), last.t
-    for k in range(len(commands) - 1, -1, -1):
-        one = commands[k]
-        if not isinstance(one, Unsubscribe) or one.subject != last.subject:
-            break
-        if one is not last and one.t < max(run.recoveries.last.t, t - run.scaled_time(TOGETHER_S)):
-            break
-        v, t = run.network.index(one.node), one.t
-        # A failed node ignores the request.
-        if v not in simulation.topics.subscribers.get(channel, ()) and _ends_subscription(commands, k, one):
-            nodes.insert(0, v)
-        elif one is last:
-            return None
+    first = len(commands) - 1
+    while first and _precedes(run, commands[first - 1], commands[first], last):
+        first -= 1
+    channel, subscribed = last.number(simulation), _subscribed_before(commands, first, last)
+    names = [one.node for one in commands[first:] if isinstance(one, Unsubscribe) and one.node in subscribed]
+    # A failed node ignores the request, and so still subscribes.
+    remaining = simulation.topics.subscribers.get(channel, ())
+    nodes = [v for v in map(run.network.index, dict.fromkeys(names)) if v not in remaining]
+    if not nodes or names.count(last.node) != 1 or nodes[-1] != run.network.index(last.node):
+        return None
     return Departure(last.t, nodes, channel, last.topic)
 
 
-def _ends_subscription(commands: Sequence[Command], index: int, request: Unsubscribe) -> bool:
-    """Whether the node's previous request about the same subject, before `commands[index]`, was a subscription."""
-    for k in range(index - 1, -1, -1):
+def _precedes(run: Run, one: Command, following: Command, last: Unsubscribe) -> bool:
+    """Whether a command is an unsubscription like `last`, after which the routes were wrong until `following`."""
+    since_s = max(run.recoveries.last.t, following.t - run.scaled_time(TOGETHER_S))
+    return isinstance(one, Unsubscribe) and one.subject == last.subject and one.t >= since_s
+
+
+def _subscribed_before(commands: Sequence[Command], end: int, last: Unsubscribe) -> set[str]:
+    """Return those nodes of the commands from `end` on that had asked for the subject of `last` before."""
+    unknown, subscribed = {one.node for one in commands[end:] if isinstance(one, Unsubscribe)}, set[str]()
+    for k in range(end - 1, -1, -1):
         one = commands[k]
-        if (
-            isinstance(one, Subscribe | Unsubscribe)
-            and one.node == request.node
-            and one.subject == request.subject
-        ):
-            return isinstance(one, Subscribe)
-    return False
+        if isinstance(one, Subscribe | Unsubscribe) and one.node in unknown and one.subject == last.subject:
+            unknown.remove(one.node)
+            subscribed |= {one.node} if isinstance(one, Subscribe) else set()
+            if not unknown:
+                break
+    return subscribed
 
 
 def described(run: Run, departure: Departure, aftermath: Aftermath | None) -> Unsubscription:
@@ -86,7 +89,7 @@ def old_entries(
     entries: list[RingEntry],
     owners: Owners,
     rules: LeaseRules | None,
-    aftermath: Aftermath | None,
+    history: History | None,
 ) -> OldEntries:
     """Count the entries that point at `node`, and mark these and the replaced entries among the `entries`."""
     old = {(x["node"], x["position"]): x for x in entries if owners.at(x["node"], x["next"]) == node}
@@ -106,28 +109,23 @@ def old_entries(
         "publications": [],
         "wasted": None,
     }
-    # After a renumbering of the ring, the record is about other entries.
-    if (
-        aftermath is None
-        or aftermath.positions != owners.positions[node]
-        or aftermath.old.keys() != old.keys()
-    ):
+    if history is None or history.is_renumbered or history.positions != owners.positions:
+        return found
+    if history.old.keys() != old.keys():  # an entry has changed while it was not watched
         return found
     for name, entry in old.items():
-        if name in aftermath.candidates and entry["candidate"] == aftermath.candidates[name][0] != NONE:
-            entry["candidate_t"] = aftermath.candidates[name][1]
-    found["replaced"] = _replaced(entries, aftermath)
-    found["publications"], found["wasted"] = aftermath.waste.described(run)
+        if name in history.candidates and entry["candidate"] == history.candidates[name][0] != NONE:
+            entry["candidate_t"] = history.candidates[name][1]
+    found["replaced"] = _replaced(entries, history)
+    found["publications"], found["wasted"] = history.waste.described(run)
     return found
 
 
-def _replaced(entries: list[RingEntry], aftermath: Aftermath) -> ReplacedEntries | None:
-    """Mark and count the replaced entries. Return None if some have moved to other positions."""
-    replaced = [x for x in entries if (x["node"], x["position"]) in aftermath.replaced]
-    if len(replaced) != len(aftermath.replaced):
-        return None
+def _replaced(entries: list[RingEntry], history: History) -> ReplacedEntries:
+    """Mark and count the replaced entries."""
+    replaced = [x for x in entries if (x["node"], x["position"]) in history.replaced]
     for entry in replaced:
-        entry["replaced"] = aftermath.replaced[entry["node"], entry["position"]]
+        entry["replaced"] = history.replaced[entry["node"], entry["position"]]
     return {
         "count": len(replaced),
         "expired": sum(x["replaced"]["cause"] == "check" for x in replaced),

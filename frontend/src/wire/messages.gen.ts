@@ -2521,7 +2521,7 @@ export interface RingEntries {
   entries: RingEntry[];
   /** the latest, until the next publication or a renumbering of the ring */
   subscription: NewSubscription | null;
-  /** after a fault, the routes are the lowest layer that is wrong */
+  /** the routes are the lowest wrong layer, after a fault or after several nodes have left */
   is_repair?: boolean;
   /** the entry to explain: where the latest wasted route begins, or else the oldest of the old entries, of the replaced entries, or in a repair of the wrong entries */
   focus?: EntryName;

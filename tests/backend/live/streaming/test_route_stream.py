@@ -2,8 +2,11 @@
 
 from types import SimpleNamespace
 
+import pytest
+
 from backend.live.streaming.route_stream import RouteStream
 from backend.live.streaming.viewer import Viewer as SessionViewer
+from engine.run.routes.facts import RouteFacts
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Viewer, kind
@@ -53,3 +56,45 @@ def test_a_viewer_gets_the_entries_of_a_channel_on_request_and_no_longer(server)
             viewer.send(type="show", messages=[])
             viewer.until(lambda m: kind(m) == "routes" and m["ring"] is None)
         assert not owner.all("routes")
+
+
+LEAVING = {
+    **DOCUMENT,
+    "protocol": {"name": "psvr", "params": {"root": "X", "lease_s": 2, "forget_s": 5}},
+    "events": [
+        *({"t": 20, "do": "subscribe", "node": node, "channel": "news"} for node in ("n2", "n10", "n16")),
+        {"t": 30, "do": "unsubscribe", "node": "n10", "channel": "news"},
+        *({"t": t, "do": "publish", "node": "n5", "channel": "news"} for t in (31, 33, 36)),
+    ],
+}
+
+
+@pytest.mark.slow
+def test_an_unsubscription_is_described_alike_after_opening_rewinding_and_undoing_and_for_an_audience(server):
+    run, expected = Run(load_scenario(LEAVING)), {}
+    facts = RouteFacts(run)
+    for t in (33.5, 37):
+        run.advance(t)
+        expected[t] = facts.described()._asdict()
+    assert expected[37]["unsubscription"]["old"]["replaced"]["count"] == 8
+
+    def connect(session, **token):
+        viewer = Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False)
+        viewer.send(type="hello", v=1, air=True, **token)
+        return viewer
+
+    def next_routes(viewer):
+        message = viewer.until("routes")
+        return {name: message[name] for name in expected[37]}
+
+    session = server.create({"scenario": LEAVING, "play": False, "from_s": 37})
+    with connect(session, token=session["token"]) as owner:
+        assert next_routes(owner) == expected[37]
+        with connect(session) as watcher:
+            assert next_routes(watcher) == expected[37]
+            owner.send(type="command", ref=1, event={"do": "fail-node", "node": "n13"})
+            assert next_routes(owner)["unsubscription"] is next_routes(watcher)["unsubscription"] is None
+            owner.send(type="undo", ref=2)
+            assert next_routes(owner) == next_routes(watcher) == expected[37]
+            owner.send(type="seek", t=33.5)
+            assert next_routes(owner) == next_routes(watcher) == expected[33.5]
