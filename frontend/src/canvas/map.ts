@@ -235,7 +235,9 @@ export class TopologyView extends Picture<TopologyOptions> {
   }
 
   legend(): LegendEntry[] {
-    return this.moment ? [...legendOfMap(this.moment), ...this.sprites.legend()] : []
+    const { moment, painter, sprites } = this
+    if (!moment) return []
+    return [...(painter.tint?.legend?.(moment.scene) ?? []), ...legendOfMap(moment), ...sprites.legend()]
   }
 
   /** Updates the scene from the latest state, and tells the painter what has changed. */

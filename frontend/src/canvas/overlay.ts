@@ -3,7 +3,7 @@
  * canvas has everything that moves. A "seat" is a point at which a node is drawn; a node may have several.
  */
 import { Attachments } from '../run/attachments'
-import { FLAG, type State, type World } from '../run/model'
+import { FLAG, type MessageKind, type State, type World } from '../run/model'
 import { zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
 import { isAlive, type DrawnLink } from './failures'
@@ -62,6 +62,8 @@ export class OverlayView extends Picture<OverlayOptions> {
   private wantedParts = ''
   private connecting = false
   private banded = false
+  /** The room that the layer in the band needs beside the ring, px; undefined: it does not affect the layout. */
+  private beside: number | undefined
   /** What may be drawn in the band of a ring. The stretches come first, if they have anything to show. */
   readonly bandLayers: { stretches?: BandLayer | undefined; copies?: BandLayer | undefined } = {}
   /** The layer that has the band, and its latest key. */
@@ -127,6 +129,11 @@ export class OverlayView extends Picture<OverlayOptions> {
     if (band.layer !== this.band.layer || band.key !== this.band.key) this.stale.ground = true
     this.band = band
     figure.hasArcs = band.layer?.joinsRoute ?? false
+    figure.hasLeases = Boolean(band.layer?.hasLeases && figure.drawing.laps?.[0]?.band)
+    const beside = band.layer?.roomBeside?.(figure, this.size.width)
+    if (beside !== this.beside) this.stale.drawing = true
+    this.beside = beside
+    figure.isFilled = beside === 0 && figure.hasLeases
   }
 
   override pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
@@ -339,7 +346,8 @@ export class OverlayView extends Picture<OverlayOptions> {
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
       numbered: this.details.positions,
-      banded: this.banded && this.details.positions,
+      banded: (this.banded || this.beside !== undefined) && this.details.positions,
+      beside: this.beside ?? 0,
       box: {
         left: x + PADDING,
         top: y + PADDING,
@@ -368,7 +376,9 @@ export class OverlayView extends Picture<OverlayOptions> {
     this.hops = hops
     if (!flights || !figure.ends) return
     sprites.paint(ctx, theme, ...messageSizes(figure))
-    sprites.label(ctx, theme, (slot) => this.labelOf(slot, moment.now, moment.speed), figure.marks.named, {
+    const labelOf = (slot: number): MessageKind | undefined =>
+      figure.hasLeases ? undefined : this.labelOf(slot, moment.now, moment.speed)
+    sprites.label(ctx, theme, labelOf, figure.marks.named, {
       bounds: { left: 2, top: 2, right: this.size.width - 2, bottom: this.size.height - 2 },
       taken: [...taken, ...(figure.drawing.texts ?? [])],
       ...pillsBeside(figure.namedRadius, theme),

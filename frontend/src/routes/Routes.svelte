@@ -1,16 +1,20 @@
 <!-- Asks the server for a run's routing entries, and describes them for its map, the legend and the story line. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import type { LegendEntry } from '../canvas/glyphs'
   import { run, type Run } from '../run/run.svelte'
   import { shownRoutes, type ShownRoutes } from '../state/shownRoutes.svelte'
   import { routeNews } from '../story/routeNews.svelte'
   import { panes } from '../structure/panes.svelte'
-  import { chosenEntries, chosenHops, wantedChannel, wantedSubscriber } from './chosen'
+  import { called } from '../util/format'
+  import { chosenEntries, chosenHops, isBusy, wantedChannel, wantedSubscriber } from './chosen'
   import { withSubscription } from './entryWords'
+  import { shownUnsubscription } from './leases'
   import { hopsText, nameOf, withMigration } from './migrationWords'
   import { signposts, standingTurns } from './signposts'
   import { subscriptionOnMap } from './subscriptionOnMap'
   import { ENTRY_SYMBOLS, HOP_SYMBOLS } from './symbols'
+  import { unsubscriptionOnMap } from './unsubscriptionOnMap'
 
   /** `shown` stays the same. */
   let { shown }: { shown: Run } = $props()
@@ -40,7 +44,17 @@
   /** The story line must not change with every preview. */
   const forStory = $derived(chosenEntries(shown, false))
   const subscription = $derived(chosen?.entries.ring.subscription)
-  const onMap = $derived(next ? signposts(next) : subscription ? subscriptionOnMap(subscription) : null)
+  const leaving = $derived(isBusy() ? null : shownUnsubscription(shown))
+  const onMap = $derived.by(() => {
+    if (next) return signposts(next)
+    return subscription ? subscriptionOnMap(subscription) : leaving && unsubscriptionOnMap(leaving)
+  })
+  /** The amber discs get their meaning from an unsubscription only if no other entry is wrong. */
+  const discs = $derived.by((): LegendEntry[] => {
+    const { old, nodes: [left = -1] = [] } = leaving ?? {}
+    const name = called(shown.world.names[left] ?? '?')
+    return old?.positions.length && !old.other_wrong ? [['wrong', `still points at ${name}`]] : []
+  })
 
   const legend = $derived.by(() => {
     if (panes.shown === 'overlay') return []
@@ -56,7 +70,7 @@
       return onMap
     },
     get legend() {
-      return legend
+      return [...discs, ...legend]
     },
     get mapHint() {
       if (next) return `Each signpost is a broker’s next hop towards ${nameOf(shown.world, next.subscriber)}.`

@@ -7,13 +7,15 @@ import { ui } from '../state/openPanels.svelte'
 import { shownRoutes } from '../state/shownRoutes.svelte'
 import { sketches } from '../state/sketches.svelte'
 import type { NextHops, RingEntry } from '../wire/messages.gen'
-import { Entries } from './stretches'
+import { entryNamed, type Choice } from './choice'
+import { shownLeases } from './leases'
+import { Entries, isOutdated, type Leases } from './stretches'
 
 const pointedNodes = (shown: Run): number[] => ui.pointed.map((id) => shown.indexOf(id))
 const rowOf = (shown: Run): typeof shownRoutes.row =>
   shown === comparison.inspected ? shownRoutes.row : null
 /** An explanation, a move and the introduction need the pictures for themselves. */
-const isBusy = (): boolean => Boolean(sketches.why ?? sketches.move ?? introduction.chapter)
+export const isBusy = (): boolean => Boolean(sketches.why ?? sketches.move ?? introduction.chapter)
 
 /** Returns the id of the subscriber whose next hops are wanted; null: the only subscriber. */
 export function wantedSubscriber(shown: Run): string | null {
@@ -38,8 +40,28 @@ const hasOtherRoute = (shown: Run): boolean => sketches.of(shown) !== null || sh
 
 export interface ChosenEntries {
   entries: Entries
-  /** The entry that is drawn as an arrow. */
+  /** The entry that is drawn as an arrow, or beside leases as a card. */
   pointed: RingEntry | undefined
+}
+
+/** Returns the leases to draw. They stay during a preview, because pointing at a position also previews its node. */
+export const chosenLeases = (shown: Run): Leases | null =>
+  isBusy() || shown.shownPublication !== null ? null : shownLeases(shown)
+
+/** Returns the entries with their leases. A row of the table or a lesson's node comes before the `choice`. */
+export function leasedEntries(shown: Run, leases: Leases, choice: Choice | undefined): ChosenEntries | null {
+  const ring = shown.routes?.ring
+  if (!ring) return null
+  const [row, nodes] = [rowOf(shown), ui.parts ? pointedNodes(shown) : []]
+  const chosen = entryNamed(ring.entries, choice)
+  const isOfLesson = (entry: RingEntry): boolean =>
+    nodes.includes(entry.node) && (isOutdated(entry, leases) || entry.replaced !== undefined)
+  const pointed =
+    ring.entries.find(({ node, key }) => shown.world.ids[node] === row?.node && key === row?.key) ??
+    (chosen && (isOfLesson(chosen) || choice?.by === 'user')
+      ? chosen
+      : (ring.entries.find(isOfLesson) ?? chosen))
+  return { entries: new Entries({ ...ring, subscription: null }, shown.model.state.part, leases), pointed }
 }
 
 /** Returns the entries to draw. A lesson shows only the subscription and the candidates of the nodes that it points at. */

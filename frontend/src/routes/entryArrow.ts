@@ -1,12 +1,14 @@
 /** Paints one entry of a routing table inside the ring: an arrow from its position to the position that it stores. */
 import type { Circle } from '../canvas/overlay/circle'
 import { along, apart } from '../canvas/overlay/curve'
+import type { Figure } from '../canvas/overlay/figure'
 import { circle, fill, line, polyline, setFont, stroke, wrap, writeWithHalo } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
 import type { Theme } from '../canvas/theme'
 import type { Point } from '../canvas/types'
 import type { Box } from '../util/box'
 import { minBy } from '../util/lists'
+import type { RingEntry } from '../wire/messages.gen'
 
 const HEAD = [0, 0, -1.7, 0.75, -1.3, 0, -1.7, -0.75]
 const STEPS = 120
@@ -14,7 +16,7 @@ const STEPS = 120
 const SMALL_RING = 130
 
 /** Returns the points of a curve through the inside of the ring, without those within `clear` px of its two positions. */
-export function arrowPoints(g: Circle, from: number, to: number, clear: number, depth: number): Point[] {
+function arrowPoints(g: Circle, from: number, to: number, clear: number, depth: number): Point[] {
   const [a, b] = [g.at(from), g.at(to)]
   const reach = Math.max(0.3, 1 - (0.6 * apart(a, b) + depth) / g.radius)
   const c = { x: g.cx + reach * ((a.x + b.x) / 2 - g.cx), y: g.cy + reach * ((a.y + b.y) / 2 - g.cy) }
@@ -24,7 +26,7 @@ export function arrowPoints(g: Circle, from: number, to: number, clear: number, 
 }
 
 /** Paints an arrow along the points. A wrong entry has a cross, and a candidate is dashed. Returns its middle. */
-export function paintArrow(
+function paintArrow(
   ctx: CanvasRenderingContext2D,
   { color, scale }: Theme,
   points: readonly Point[],
@@ -99,4 +101,30 @@ export function writeInside(
     writeWithHalo(ctx, text, at.x, y, theme.color.ink, theme.color.paper)
   })
   return boxAround(at, halfWidth, halfHeight)
+}
+
+/** Paints the arrows of an entry and of its candidate, and these sentences. Returns the boxes of the texts. */
+export function paintEntry(
+  ctx: CanvasRenderingContext2D,
+  { scene: { theme }, marks }: Figure,
+  g: Circle,
+  entry: RingEntry,
+  sentences: readonly string[],
+): Box[] {
+  // The arrows leave the numbers of the positions readable.
+  const clear = marks.named ? marks.namedRadius + 22 * theme.scale : 5
+  const pointsTo = (to: number, depth: number): Point[] =>
+    to < 0 || to >= g.length || to === entry.position ? [] : arrowPoints(g, entry.position, to, clear, depth)
+  const [stored, candidate] = [pointsTo(entry.next, 95), pointsTo(entry.candidate, 150)]
+  const middle = paintArrow(ctx, theme, candidate, 'candidate')
+  paintArrow(ctx, theme, stored, entry.is_wrong ? 'wrong' : 'right')
+  const word: Point[] = []
+  if (middle) {
+    setFont(ctx, theme, 650, 12 * theme.scale)
+    writeWithHalo(ctx, 'candidate', middle.x, middle.y, theme.color.sub, theme.color.paper)
+    for (const dx of [-28, -14, 0, 14, 28])
+      for (const dy of [-6, 6]) word.push({ x: middle.x + dx, y: middle.y + dy })
+  }
+  const box = writeInside(ctx, theme, g, sentences, [...stored, ...candidate, ...word], clear)
+  return [...(box ? [box] : []), ...(middle ? [boxAround(middle, 32, 8)] : [])]
 }

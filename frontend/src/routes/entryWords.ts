@@ -5,35 +5,19 @@ import { plainText, say, sentence, type Words } from '../story/words'
 import { andList, called, capitalise, count, plural } from '../util/format'
 import type { NewSubscription, RingEntry } from '../wire/messages.gen'
 import { wordsOf, type Named } from './migrationWords'
-import type { Entries, Stretch } from './stretches'
+import type { Entries } from './stretches'
+import { rangeText } from './stretchWords'
 
 const MOST_RANGES = 2
-const MOST_READ_ALOUD = 12
 
 /** Words a position of the ring of `node`, as in "n5 at p5". */
-export function positionText(world: Named, entries: Entries, node: number, position: number): string {
+function positionText(world: Named, entries: Entries, node: number, position: number): string {
   const holder = entries.at(node, position)
   return position < 0
     ? 'none'
     : holder
       ? `${called(world.names[holder.node] ?? '?')} at p${position}`
       : `position ${position}`
-}
-
-/** Returns the labels of a stretch that stores a position, the longest first. A bare number could be a node or a position. */
-export function stretchLabels(
-  world: Named,
-  entries: Entries,
-  node: number,
-  word: string,
-  position: number,
-): string[] {
-  const name = world.names[entries.at(node, position)?.node ?? -1]
-  const texts = [
-    positionText(world, entries, node, position),
-    ...(name ? [called(name), `at p${position}`] : []),
-  ]
-  return texts.map((text) => `${word}: ${text}`)
 }
 
 /** Returns the sentences about one entry. */
@@ -46,25 +30,6 @@ export function entryText(world: Named, entries: Entries, entry: RingEntry): str
     ...(is_wrong ? ['That is wrong.'] : []),
     ...(candidate >= 0 ? [`Its candidate is ${text(candidate)}.`] : []),
   ]
-}
-
-const rangeText = (positions: readonly number[]): string =>
-  positions.length > 1 ? `${positions[0]} to ${positions.at(-1)}` : String(positions[0])
-
-/** Lists the stretches for a screen reader. */
-export function stretchesText(world: Named, entries: Entries, stretches: readonly Stretch[]): string {
-  const rank = ({ look }: Stretch): number => Number(look === 'right')
-  const chosen = stretches.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_READ_ALOUD)
-  const sentences = chosen.map(({ entries: own, look, before }) => {
-    const text = (p: number): string => positionText(world, entries, own[0].node, p)
-    const remark = { right: '', wrong: ', which is wrong', changed: `, instead of ${text(before)}` }[look]
-    const range = rangeText(own.map(({ position }) => position))
-    return `At ${range}, the next subscriber is ${text(own[0].next)}${remark}.`
-  })
-  const more = stretches.length - chosen.length
-  return [...sentences, ...(more ? [`${plural(more, 'further stretch', 'further stretches')}.`] : [])].join(
-    ' ',
-  )
 }
 
 /** Words the positions that a subscriber has taken over, and from which node if that is only one. */

@@ -1,17 +1,33 @@
-/** Provides what the signposts and a new subscription both draw on the map: a shaded area, and labels. */
+/** Provides what the pictures of routing entries share on the map: a shaded area, directions, and labels. */
 import { keptFree } from '../canvas/map/labels'
 import type { Scene } from '../canvas/map/scene'
 import { sheetOf } from '../canvas/map/sheet'
 import { nodeBoxes } from '../canvas/map/words'
 import { straight } from '../canvas/overlay/curve'
-import { line, lineBetween, stroke } from '../canvas/pen'
+import { line, lineBetween, polyline, stroke } from '../canvas/pen'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import type { Anchor } from '../canvas/types'
 import type { Box } from '../util/box'
 
 export type Hop = readonly number[]
 
+const CHEVRON = [-1, -1, 0.4, 0, -1, 1]
+/** A shorter hop has no room for its direction, px. */
+const SHORT = 22
+
 export const isDrawn = ({ sx }: Scene, v: number): boolean => Number.isFinite(sx[v])
+
+/** Adds a chevron in the middle of a hop to the path, if the hop has room for it. */
+export function traceDirection(
+  ctx: CanvasRenderingContext2D,
+  { sx, sy, r, font }: Scene,
+  from: number,
+  to: number,
+): void {
+  const [dx, dy] = [sx[to]! - sx[from]!, sy[to]! - sy[from]!]
+  if (Math.hypot(dx, dy) > SHORT + 2 * r)
+    polyline(ctx, CHEVRON, sx[from]! + dx / 2, sy[from]! + dy / 2, Math.atan2(dy, dx), font ? 5.5 : 3.5)
+}
 
 /** Shades these nodes, and the hops between them. */
 export function shade(

@@ -1,38 +1,34 @@
-/** Paints the stretches of a ring in its band, and the entry at which the user points inside the ring. */
-import { laneOf, type Band } from '../canvas/overlay/band'
-import { paintArc, writeAlong, type ArcStyle } from '../canvas/overlay/bandArcs'
+/** Shows the routing entries on a ring: their stretches in the band, and one entry as a card or as an arrow. */
+import { apart } from '../canvas/overlay/curve'
 import type { BandLayer } from '../canvas/overlay/bandLayer'
 import type { Figure } from '../canvas/overlay/figure'
-import { setFont, writeWithHalo } from '../canvas/pen'
-import { boxAround } from '../canvas/room'
-import { mix, type Theme } from '../canvas/theme'
-import type { Point } from '../canvas/types'
+import type { Point, Via } from '../canvas/types'
 import type { Box } from '../util/box'
 import type { RingEntry } from '../wire/messages.gen'
+import { paintCard, paintPosition, widthBeside } from './cardPainter'
 import type { ChosenEntries } from './chosen'
-import { arrowPoints, paintArrow, writeInside } from './entryArrow'
-import { entryText, stretchLabels } from './entryWords'
+import { paintEntry } from './entryArrow'
+import { entryText } from './entryWords'
+import { entryCard } from './leaseWords'
+import { bandOf, frameEntry, lanesOf, paintPositions, paintStretch } from './stretchPainter'
 import type { Stretch } from './stretches'
 
-/** Returns the band of the ring that draws an entry's node at the entry's position. Elsewhere the entry would mislead. */
-function bandOf({ drawing, seats }: Figure, { node, position }: RingEntry): Band | undefined {
-  return drawing.laps?.find(
-    ({ start, length }) => position < length && seats[start + position]?.node === node,
-  )?.band
-}
-
-function styleOf({ color, dark }: Theme, look: Stretch['look']): ArcStyle & { text: string } {
-  if (look === 'changed') return { fill: color.sub, text: color.paper }
-  if (look === 'right') return { fill: mix(color.sub, color.paper, dark ? 0.66 : 0.76), text: color.ink }
-  return { fill: color['wrong-soft'], rim: color['wrong-ink'], dash: [3, 2], text: color['wrong-ink'] }
-}
+/** A finger may miss the lanes by so much, px. */
+const TOUCH = 10
 
 export class StretchLayer implements BandLayer {
   /** The thin steps of an earlier publication would be mistaken for entries. */
   readonly joinsRoute = true
   private chosen: ChosenEntries | null = null
   private stretches: readonly Stretch[] = []
+  private figure: Figure | null = null
   private version = 0
+  private beside = 0
+  /** The pointer is on the lanes, where the part of the chosen entry gets a frame. */
+  private isOnLanes = false
+
+  /** `onPoint` gets the entry at which the user points, while the ring shows leases. */
+  constructor(private readonly onPoint: (entry: RingEntry) => void) {}
 
   show(chosen: ChosenEntries | null, stretches: readonly Stretch[]): void {
     this.chosen = chosen
@@ -40,71 +36,68 @@ export class StretchLayer implements BandLayer {
     this.version++
   }
 
+  get hasLeases(): boolean {
+    return Boolean(this.chosen?.entries.leases)
+  }
+
   step(figure: Figure | null): string {
-    return figure && this.chosen ? String(this.version) : ''
+    this.figure = figure
+    if (!figure || !this.chosen) return ''
+    const hasAge = this.hasLeases && this.chosen.pointed?.lease
+    return [this.version, this.isOnLanes, hasAge && figure.scene.state.t.toFixed(2)].join()
+  }
+
+  roomBeside(figure: Figure, width: number): number | undefined {
+    this.beside = this.hasLeases ? widthBeside(figure, width) : 0
+    return this.hasLeases ? this.beside : undefined
+  }
+
+  /** Returns the entry whose part of the lanes is at a point. With `inward`, its mark and its number count too. */
+  private entryAt(at: Point, reach: number, inward: boolean): RingEntry | undefined {
+    const { figure, chosen } = this
+    if (!figure || !chosen?.entries.leases) return undefined
+    const { scale } = figure.scene.theme
+    for (const { band, centre, start, length } of figure.drawing.laps ?? []) {
+      if (!band) continue
+      const least = inward ? band.g.radius - figure.marks.halo - 24 * scale : band.inner
+      const distance = apart(at, centre)
+      if (distance < least || distance > lanesOf(band, scale)[1].outer + reach) continue
+      const turn = Math.atan2(at.x - centre.x, centre.y - at.y) / (2 * Math.PI)
+      const position = Math.round((turn + 1) * length) % length
+      return chosen.entries.at(figure.seats[start + position]?.node ?? -1, position)
+    }
+    return undefined
+  }
+
+  has(at: Point, via: Via): boolean {
+    return this.entryAt(at, via === 'touch' ? TOUCH : 0, false) !== undefined
+  }
+
+  point(at: Point | null): void {
+    this.isOnLanes = at !== null && this.has(at, 'mouse')
+    if (at) this.click(at, 'mouse')
+  }
+
+  click(at: Point, via: Via): void {
+    const entry = this.entryAt(at, via === 'touch' ? TOUCH : 0, true)
+    if (entry) this.onPoint(entry)
   }
 
   paint(ctx: CanvasRenderingContext2D, figure: Figure): void {
-    const { theme, world } = figure.scene
-    const { sans, scale, color } = theme
-    for (const { entries: own, look, before } of this.stretches) {
-      const [{ node, position, next }] = own
-      const band = bandOf(figure, own[0])
-      if (!band || !this.chosen || own.some((entry) => bandOf(figure, entry) !== band)) continue
-      const { entries } = this.chosen
-      const { text, ...style } = styleOf(theme, look)
-      const lane = laneOf(band, 0, 1, scale)
-      paintArc(ctx, lane, position, own.length, {
-        ...style,
-        isPointed: (position + own.length) % band.g.length === next,
-      })
-      const textsOf = (word: string, p: number): string[] => stretchLabels(world, entries, node, word, p)
-      const texts =
-        look === 'wrong' ? [...textsOf('wrong', next), 'wrong'] : [...textsOf('next', next), `to p${next}`]
-      writeAlong(ctx, lane, position, own.length, {
-        texts,
-        color: text,
-        weight: look === 'right' ? 500 : 650,
-        sans,
-      })
-      const outside = {
-        ...lane,
-        inner: lane.outer + 1,
-        outer: Math.min(band.outer + 8, 2 * lane.outer - lane.inner),
-      }
-      if (look === 'changed')
-        writeAlong(ctx, outside, position, own.length, {
-          texts: textsOf('before', before),
-          color: color['ink-2'],
-          weight: 500,
-          sans,
-        })
-    }
+    if (!this.chosen) return
+    paintPositions(ctx, figure, this.chosen.entries)
+    for (const stretch of this.stretches) paintStretch(ctx, figure, this.chosen.entries, stretch)
   }
 
-  above(ctx: CanvasRenderingContext2D, figure: Figure): Box[] {
-    const entry = this.chosen?.pointed
-    const g = entry && bandOf(figure, entry)?.g
-    if (!entry || !g || !this.chosen) return []
-    const { theme, world } = figure.scene
-    // The arrows leave the numbers of the positions readable.
-    const clear = figure.marks.named ? figure.marks.namedRadius + 22 * theme.scale : 5
-    const pointsTo = (to: number, depth: number): Point[] =>
-      to < 0 || to >= g.length || to === entry.position
-        ? []
-        : arrowPoints(g, entry.position, to, clear, depth)
-    const [stored, candidate] = [pointsTo(entry.next, 95), pointsTo(entry.candidate, 150)]
-    const middle = paintArrow(ctx, theme, candidate, 'candidate')
-    paintArrow(ctx, theme, stored, entry.is_wrong ? 'wrong' : 'right')
-    const word: Point[] = []
-    if (middle) {
-      setFont(ctx, theme, 650, 12 * theme.scale)
-      writeWithHalo(ctx, 'candidate', middle.x, middle.y, theme.color.sub, theme.color.paper)
-      for (const dx of [-28, -14, 0, 14, 28])
-        for (const dy of [-6, 6]) word.push({ x: middle.x + dx, y: middle.y + dy })
-    }
-    const sentences = entryText(world, this.chosen.entries, entry)
-    const box = writeInside(ctx, theme, g, sentences, [...stored, ...candidate, ...word], clear)
-    return [...(box ? [box] : []), ...(middle ? [boxAround(middle, 32, 8)] : [])]
+  above(ctx: CanvasRenderingContext2D, figure: Figure, taken: readonly Box[]): Box[] {
+    const { entries, pointed } = this.chosen ?? {}
+    const band = pointed && bandOf(figure, pointed)
+    if (!entries || !pointed || !band) return []
+    const { theme, world, state } = figure.scene
+    if (!entries.leases) return paintEntry(ctx, figure, band.g, pointed, entryText(world, entries, pointed))
+    if (this.isOnLanes) frameEntry(ctx, theme, band, pointed.position)
+    const card = entryCard(world, pointed, entries.leases, state.t)
+    const boxes = paintCard(ctx, figure, band, card, this.beside, taken)
+    return [...boxes, paintPosition(ctx, figure, band, pointed.position)]
   }
 }

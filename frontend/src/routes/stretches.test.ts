@@ -5,8 +5,9 @@ import type { Circle } from '../canvas/overlay/circle'
 import { example, sceneOf } from '../canvas/overlay/ringFixture'
 import type { NewSubscription, RingEntry } from '../wire/messages.gen'
 import { writeInside } from './entryArrow'
-import { costText, entryText, stretchesText, stretchLabels } from './entryWords'
+import { costText, entryText } from './entryWords'
 import { Entries } from './stretches'
+import { labelsOf, stretchesText } from './stretchWords'
 
 const NAMES = ['n0', 'n1', 'n2', 'n3', 'n4', 'n5']
 const world = { ids: NAMES, names: NAMES }
@@ -73,10 +74,11 @@ it('words a wrong entry with its candidate, and names no node for a position tha
 it('tells a numbered node from a position', () => {
   const numbers = ['0', '1', '2', '3', '4']
   const entries = ringOf([entry(0, 2), entry(4, 0, { position: 2 })])
-  expect(stretchLabels({ ids: numbers, names: numbers }, entries, 0, 'next', 2)).toEqual([
+  expect(labelsOf({ ids: numbers, names: numbers }, entries, entries.stretches()[0]!)).toEqual([
     'next: node 4 at p2',
     'next: node 4',
     'next: at p2',
+    'to p2',
   ])
 })
 

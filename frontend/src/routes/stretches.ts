@@ -4,24 +4,49 @@
  * The stretches follow from what the nodes store, and not from where the subscribers are, so they are true on a ring that
  * is wrong. Each partition has its own ring and numbers, so positions are compared only within a partition.
  */
-import type { RingEntries, RingEntry } from '../wire/messages.gen'
+import type { LeaseRules, RingEntries, RingEntry } from '../wire/messages.gen'
 
 export interface Stretch {
   /** Its entries, clockwise. */
   entries: [RingEntry, ...RingEntry[]]
-  look: 'right' | 'changed' | 'wrong'
-  /** The position that a changed stretch stored before; -1: none. */
+  /** An outdated entry is `fresh` or `stale`. Without an age, it is `old` if its node has left, and otherwise `wrong`. */
+  look: 'right' | 'changed' | 'wrong' | 'fresh' | 'stale' | 'old' | 'replaced'
+  /** The position that a changed or replaced stretch stored before; -1: none. */
   before: number
+}
+
+/** What the ring needs to show the life of its entries. */
+export interface Leases {
+  /** null: the entries have no age. */
+  rules: LeaseRules | null
+  /** The only node that has unsubscribed; undefined: the wrong entries are shown, as after a fault. */
+  left: number | undefined
+}
+
+/** Whether an entry is among those that the ring follows: it points at the node that has left, or else it is wrong. */
+export const isOutdated = ({ old_node, is_wrong }: RingEntry, { left }: Leases): boolean =>
+  left === undefined ? is_wrong : old_node !== undefined
+
+/** Groups the entries of an outdated or wrong stretch that have the same candidate. The other entries leave gaps. */
+export function candidatesOf({ entries, look }: Stretch): Stretch['entries'][] {
+  const groups: Stretch['entries'][] = []
+  entries.forEach((entry, k) => {
+    if (entry.candidate < 0 || look === 'right' || look === 'changed' || look === 'replaced') return
+    if (entries[k - 1]?.candidate === entry.candidate) groups.at(-1)!.push(entry)
+    else groups.push([entry])
+  })
+  return groups
 }
 
 export class Entries {
   private readonly byPosition = new Map<string, RingEntry[]>()
   private readonly before: Map<string, number>
 
-  /** `part` has the partition of each node. */
+  /** `part` has the partition of each node. With `leases`, stretches also split where their states differ. */
   constructor(
     readonly ring: RingEntries,
     private readonly part: ArrayLike<number>,
+    readonly leases: Leases | null = null,
   ) {
     for (const entry of ring.entries) {
       const key = this.keyOf(entry.node, entry.position)
@@ -41,6 +66,21 @@ export class Entries {
     return found?.length === 1 ? found[0] : undefined
   }
 
+  /** Returns the stretch that consists of one entry. */
+  private stretchOf(entry: RingEntry): Stretch {
+    const { leases } = this
+    const { node, position, lease, replaced, is_wrong } = entry
+    const own = (look: Stretch['look'], before = -1): Stretch => ({ entries: [entry], look, before })
+    if (leases && isOutdated(entry, leases))
+      return own(
+        lease ? (lease.state === 'fresh' ? 'fresh' : 'stale') : leases.left === undefined ? 'wrong' : 'old',
+      )
+    if (is_wrong) return own('wrong')
+    if (replaced && leases?.left !== undefined) return own('replaced', replaced.before)
+    const before = this.before.get(`${node} ${position}`)
+    return own(before === undefined ? 'right' : 'changed', before)
+  }
+
   /** Returns the stretches. A stretch may continue from the last position of its ring to position 0. */
   stretches(): Stretch[] {
     const all: Stretch[] = []
@@ -51,9 +91,7 @@ export class Entries {
       a.look === b.look && a.before === b.before && a.entries[0].next === b.entries[0].next
     let first: Stretch | undefined
     sorted.forEach((entry, k) => {
-      const before = this.before.get(`${entry.node} ${entry.position}`)
-      const look = entry.is_wrong ? 'wrong' : before === undefined ? 'right' : 'changed'
-      const own: Stretch = { entries: [entry], look, before: before ?? -1 }
+      const own = this.stretchOf(entry)
       const last = all.at(-1)
       const continues = last?.entries.at(-1) === this.at(entry.node, entry.position - 1)
       if (last && continues && isAlike(last, own)) last.entries.push(entry)
@@ -66,6 +104,6 @@ export class Entries {
         end.entries.push(...all.splice(all.indexOf(first), 1)[0]!.entries)
       first = undefined
     })
-    return all.filter(({ entries, look }) => entries[0].next >= 0 || look === 'wrong')
+    return all.filter(({ entries, look }) => entries[0].next >= 0 || look === 'wrong' || look === 'replaced')
   }
 }

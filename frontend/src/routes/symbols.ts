@@ -15,7 +15,12 @@ export const HOP_SYMBOLS = {
 export const ENTRY_SYMBOLS = {
   changed: [[DARK], 'changed by the new subscriber'],
   right: [[PALE], 'same next subscriber'],
-  wrong: [[{ d: POST, fill: 'wrong-soft', stroke: 'wrong-ink', width: 1, dash: [2.5, 2] }], 'wrong entry'],
+  wrong: [[{ d: POST, fill: 'paper', stroke: 'wrong-ink', width: 1, dash: [2.5, 2] }], 'wrong entry'],
+  fresh: [[{ d: POST, fill: 'wrong-soft', stroke: 'wrong-ink', width: 1 }], 'outdated, still fresh'],
+  stale: [[{ d: POST, fill: 'wrong' }], 'outdated and stale'],
+  old: [[{ d: POST, fill: 'wrong' }], 'outdated entry'],
+  replaced: [[DARK], 'replaced entry'],
+  lane: [[{ d: 'M-9 -4H9V4H-9z', stroke: 'sub', width: 1, dash: [2.5, 2] }], 'their candidate'],
   entry: [
     [
       { d: 'M-9 0H4', stroke: 'sub', width: 2 },
@@ -32,3 +37,11 @@ export const ENTRY_SYMBOLS = {
   ],
   route: [[{ d: 'M-9 0H9M-2 -4L3 0L-2 4', stroke: 'sub', width: 1.6 }], 'route of the subscription'],
 } satisfies Record<string, LegendEntry>
+
+export const WASTED: LegendEntry = [
+  [
+    { d: 'M-10 -4.5H10V4.5H-10z', fill: 'wrong' },
+    { d: 'M-9 0H9M-2 -4L3 0L-2 4', stroke: 'pub', width: 2 },
+  ],
+  'served no subscriber',
+]

@@ -41,16 +41,18 @@
 
   let width = $state(0)
   let fitting = $state(Infinity)
-  /** After a fault, the row has only the entries that explain the repair, and the deliveries. */
-  const hasFault = $derived(run.state?.recovery?.reading?.kind === 'fault')
+  /** After a fault or an unsubscription, the row has only the entries that explain the change, and the deliveries. */
+  const hasChange = $derived(
+    run.state?.recovery?.reading?.kind === 'fault' || Boolean(run.routes?.unsubscription),
+  )
   const inRow = $derived(
-    hasFault
+    hasChange
       ? used.filter((entry) => !isMinor(entry)).map((entry) => (media.phone ? briefly(entry) : entry))
       : used,
   )
   const leftOut = $derived(used.length - Math.min(fitting, inRow.length))
   /** Before any fault, a wide window has too many controls for a further button, so its row has a tooltip instead. */
-  const opens = $derived(hasFault || media.touch || media.compact)
+  const opens = $derived(hasChange || media.touch || media.compact)
   const unlisted = $derived(opens ? [] : used.slice(fitting).map(([, label]) => label))
 
   /** Counts the entries that fit into one line, because the row keeps its height. */

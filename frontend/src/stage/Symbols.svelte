@@ -1,7 +1,7 @@
 <!-- Lists all symbols of the pictures, and lets the user choose which other messages to show. -->
 <script lang="ts">
   import { FLOOD_SYMBOLS } from '../air/map/legend'
-  import { ENTRY_SYMBOLS, HOP_SYMBOLS } from '../routes/symbols'
+  import { ENTRY_SYMBOLS, HOP_SYMBOLS, WASTED } from '../routes/symbols'
   import { ARC_SYMBOLS } from '../canvas/copies/legend'
   import type { LegendEntry } from '../canvas/glyphs'
   import type { Glyph } from '../run/symbols'
@@ -95,7 +95,11 @@
     ],
     [
       'Routing entries',
-      shown.builds('routes') ? Object.values(HOP_SYMBOLS) : hasEntries ? Object.values(ENTRY_SYMBOLS) : [],
+      shown.builds('routes')
+        ? Object.values(HOP_SYMBOLS)
+        : hasEntries
+          ? [...Object.values(ENTRY_SYMBOLS), WASTED]
+          : [],
     ],
     ['Arcs outside the ring', shown.hasIntervals ? Object.values(ARC_SYMBOLS) : []],
     [

@@ -34,24 +34,25 @@ const MINOR: unknown[] = [
 /** Whether the row leaves an entry to its list of all entries once a fault has happened. */
 export const isMinor = (entry: LegendEntry): boolean => MINOR.includes(entry[0]) || isFleeting(entry)
 
-const BRIEF = new Map<LegendEntry[0], string>([
-  ['wrong', 'wrong now'],
-  ['delivered', 'got it'],
+const BRIEF = new Map([
+  [MEANINGS.wrong, 'wrong now'],
+  [MEANINGS.delivered, 'got it'],
 ])
 
 /** Shortens an entry for the row of a phone. */
 export const briefly = ([symbol, text]: LegendEntry): LegendEntry => [
   symbol,
-  BRIEF.get(symbol) ?? text.replace('subscriber, ', ''),
+  BRIEF.get(text) ?? text.replace('subscriber, ', ''),
 ]
 
 /** Returns the legend of these pictures as they were last painted, the most important entry first. */
 export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, Run]>): LegendEntry[] {
-  const all = [...drawn].flatMap(([picture, shown]) => [
-    ...(bands.of(shown)?.legend ?? []),
-    ...(shownRoutes.of(shown)?.legend ?? []),
-    ...picture.legend(),
-  ])
+  const all = [...drawn].flatMap(([picture, shown]) => {
+    const ofRoutes = shownRoutes.of(shown)?.legend ?? []
+    // The routing entries may give a symbol of the picture a more precise meaning.
+    const own = picture.legend().filter(([symbol]) => !ofRoutes.some(([other]) => other === symbol))
+    return [...(bands.of(shown)?.legend ?? []), ...ofRoutes, ...own]
+  })
   return all
     .filter(([, own], k) => all.findIndex(([, other]) => other === own) === k)
     .toSorted((a, b) => rankOf(a) - rankOf(b))

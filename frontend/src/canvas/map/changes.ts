@@ -15,7 +15,7 @@ export interface Changes {
   nodes: number[]
   links: boolean
   wrong: boolean
-  /** A root, publisher or failed node came or went. */
+  /** A root, publisher or failed node came or went, or another publication is drawn. */
   names: boolean
 }
 
@@ -63,6 +63,9 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
   const { state, look, subtree, world, badge, serves, traits } = scene
   const hasClients = state.broker.some((b, v) => b !== v && state.flags[v]! & FLAG.alive)
   const { publisher, delivered } = paths
+  const publication = paths.drawn || scene.quiet ? null : paths.current
+  changes.names ||= publication !== scene.publication
+  scene.publication = publication
   const roots = drawnRoots(scene)
   for (let v = 0; v < world.n; v++) {
     serves[v] = hasClients && state.broker[v] === v ? 1 : 0

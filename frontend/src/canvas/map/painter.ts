@@ -91,7 +91,7 @@ export class Painter {
   /** Where the word "shortcut" stands. */
   private word: Box | undefined
   private changed: number[] = []
-  private tint: TintPainter | null = null
+  tint: TintPainter | null = null
   private shade: Shade | null = null
   private tintStale = true
   private tintPainted = 0
@@ -148,7 +148,7 @@ export class Painter {
   note(changes: Changes): void {
     for (const v of changes.nodes) this.changed.push(v)
     if (changes.links) this.stale.ground = this.stale.fade = this.stale.trails = this.stale.top = true
-    if (changes.nodes.length) this.tintStale = true
+    if (changes.nodes.length || changes.names) this.tintStale = true
     // The disc of a small node has the size of its symbol.
     if (changes.wrong || changes.nodes.length) this.wrongStale = true
     if (changes.names) this.refocus()

@@ -5,7 +5,7 @@ import type { Box } from '../../util/box'
 import type { State, World } from '../../run/model'
 import type { Camera } from '../camera'
 import type { Lossy } from '../failures'
-import { glyph } from '../glyphs'
+import { glyph, type LegendEntry } from '../glyphs'
 import { type Glyph } from '../../run/symbols'
 import type { Layout } from '../layout'
 import { emWidth, fontIn, haloRadius, HOLLOW, SMALLEST_FONT, TRAIT, UNMARKED } from '../named'
@@ -53,6 +53,8 @@ export interface Scene {
   walks: boolean
   /** Trails and deliveries are hidden. */
   quiet: boolean
+  /** The number of the real publication whose route is drawn; null: none. */
+  publication: number | null
   /** The losses of control messages are shown. */
   control: boolean
   /** 1 for each broker, if the network also has clients. */
@@ -66,6 +68,8 @@ export interface TintPainter {
   (ctx: CanvasRenderingContext2D, scene: Scene): void
   /** Paints labels above the nodes, and returns their boxes. */
   above?: (ctx: CanvasRenderingContext2D, scene: Scene, taken: readonly Box[]) => Box[]
+  /** Lists the symbols that depend on the scene. */
+  legend?: (scene: Scene) => LegendEntry[]
 }
 
 export function createScene(world: World, state: State, camera: Camera, layout: Layout, theme: Theme): Scene {
@@ -94,6 +98,7 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     cuts: '',
     walks: world.corners?.length === 4,
     quiet: false,
+    publication: null,
     control: true,
     serves: new Uint8Array(n),
     badge: new Int32Array(n),

@@ -1,6 +1,6 @@
 /**
  * Defines the band outside a virtual ring, in which parts of the ring are drawn as arcs. `bandArcs.ts` paints such arcs.
- * Only the ring of a protocol that declares intervals has a band.
+ * A ring has a band if its protocol declares intervals, and while it shows leases.
  */
 import type { Circle } from './circle'
 

@@ -21,6 +21,13 @@ export interface BandLayer {
   above?(ctx: CanvasRenderingContext2D, figure: Figure, taken: readonly Box[], lines: readonly Curve[]): Box[]
   /** The layer shows how the hops of the route belong together, so the route needs no steps between positions. */
   readonly joinsRoute?: boolean
+  /** The layer shows leases. It then marks single positions, and the ring does not mark all positions of a wrong node. */
+  readonly hasLeases?: boolean
+  /**
+   * Returns the room that the layer needs to the right of the ring, px, in a picture of this width. With any number, a
+   * ring gets a band even if its protocol declares no intervals.
+   */
+  roomBeside?(figure: Figure, width: number): number | undefined
   /** Whether a point belongs to the layer, and so to no node or link. */
   has?(at: Point, via: Via): boolean
   /** The pointer has moved to a point of the picture; null: away. */

@@ -24,6 +24,8 @@ export interface Scene {
   numbered: boolean
   /** A ring leaves room for a band of arcs outside it, and has its numbers inside. */
   banded?: boolean
+  /** A single ring leaves this much of its box free on the right, px. */
+  beside?: number
   /** The room for it, px. */
   box: Box
 }
@@ -102,8 +104,8 @@ export interface Drawing {
   seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for the nodes that the structure does not contain, away from `avoid`; default: failed nodes in a row below it. */
   aside?(avoid: readonly Point[]): Seat[]
-  /** Lines and areas below the nodes. With `hasArcs`, the shortcuts of a ring recede. */
-  paintGround(ctx: CanvasRenderingContext2D, hasArcs?: boolean): void
+  /** Lines and areas below the nodes. With `hasArcs`, the shortcuts of a ring recede. With `hasLeases`, it marks no wrong nodes. */
+  paintGround(ctx: CanvasRenderingContext2D, hasArcs?: boolean, hasLeases?: boolean): void
   /** Lines and areas that belong to some nodes. A ring returns its lines, so that texts can avoid them. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): readonly Curve[] | void
   /** Returns the curve between two seats; default: a straight line. */

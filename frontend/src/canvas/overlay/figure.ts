@@ -32,6 +32,10 @@ export class Figure {
   readonly sign: number
   /** The band shows a publication's copies, so its route has no steps between positions, and unused shortcuts recede. */
   hasArcs = false
+  /** The band shows leases, so only their positions have discs, and no message has a pill that could cover a label. */
+  hasLeases = false
+  /** A text fills the inside of the ring, so the route of a publication is left out. */
+  isFilled = false
   private readonly own = new Map<number, number[]>()
 
   constructor(

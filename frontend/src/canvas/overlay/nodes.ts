@@ -198,12 +198,19 @@ export class Marks {
 
   /** Paints the amber discs of wrong nodes. They belong to the ground. A crowded ring has a band instead. */
   paintWrong(ctx: CanvasRenderingContext2D): void {
-    const { wrong, size, seats, drawing } = this
-    const r = size ? discRadius(size.r, wrong) + size.half - size.r : Math.max(2.5, 2 * this.r + 1)
-    const discs = wrong.nodes
+    const { wrong, seats, drawing } = this
+    const places = wrong.nodes
       .flatMap((node) => this.seatsOf(node))
       .filter((at) => !drawing.showsWrong || (at >= drawing.seats.length && !this.isCrowded))
-      .map((at) => ({ x: seats[at]!.x, y: seats[at]!.y, r }))
+      .map((at) => seats[at]!)
+    this.paintDiscs(ctx, places)
+  }
+
+  /** Paints an amber disc for the mark at each of these points. */
+  paintDiscs(ctx: CanvasRenderingContext2D, places: readonly Point[]): void {
+    const { wrong, size } = this
+    const r = size ? discRadius(size.r, wrong) + size.half - size.r : Math.max(2.5, 2 * this.r + 1)
+    const discs = places.map(({ x, y }) => ({ x, y, r }))
     paintDiscs(ctx, this.scene.theme, discs, wrong)
   }
 

@@ -20,9 +20,9 @@ import { paintRoute, routeAlong, routeOf, type Moment } from './traffic'
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   paintLoose(ctx, figure)
   const failed = figure.failed.map((way) => figure.drawn(way))
-  figure.drawing.paintGround(ctx, figure.hasArcs)
+  figure.drawing.paintGround(ctx, figure.hasArcs, figure.hasLeases)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
-  figure.marks.paintWrong(ctx)
+  if (!figure.hasLeases) figure.marks.paintWrong(ctx)
   figure.marks.paintCrowd(ctx)
 }
 

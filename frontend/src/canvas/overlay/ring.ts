@@ -121,8 +121,8 @@ function draw(scene: Scene): Drawing {
       const avoid = word ? [...signs, { x: word.left, y: word.top }, { x: word.right, y: word.top }] : signs
       return rings.flatMap((one, i) => placeInside(scene, one, gaps[i]!, avoid))
     },
-    paintGround(ctx, hasArcs = false) {
-      for (const one of rings) paintRing(ctx, scene, one, mark !== null, hasArcs)
+    paintGround(ctx, hasArcs = false, hasLeases = false) {
+      for (const one of rings) paintRing(ctx, scene, one, mark !== null, hasArcs, hasLeases)
       setFont(ctx, theme, 400, font)
       ctx.fillStyle = theme.color['ink-3']
       for (const { text, x, y } of texts) ctx.fillText(text, x, y)

@@ -44,6 +44,7 @@ export function paintRing(
   ring: DrawnRing,
   named: boolean,
   hasArcs: boolean,
+  hasLeases: boolean,
 ): void {
   const { g, chords } = ring
   if (!g.radius) return
@@ -56,7 +57,7 @@ export function paintRing(
     thinLine(scene),
   )
   ctx.globalAlpha = 1
-  if (!named) paintWrong(ctx, scene, ring)
+  if (!named && !hasLeases) paintWrong(ctx, scene, ring)
   paintCircle(ctx, scene, ring)
 }
 

@@ -1,6 +1,7 @@
 /** Computes where the virtual rings lie in their picture, and how large they are. */
 import type { Box } from '../../util/box'
 import { haloRadius, type MarkSize } from '../named'
+import { clamp } from '../room'
 import type { Band } from './band'
 import { Circle } from './circle'
 import type { Drawing, Scene } from './drawing'
@@ -22,9 +23,21 @@ export function fontOf({ box, theme }: Scene): number {
 }
 
 /** Returns a box for each ring. The largest ring comes first, and the others share a column beside it or a row below it. */
-export function cellsOf({ box, theme }: Scene, rings: readonly { members: number }[]): Box[] {
+export function cellsOf(
+  { box, theme, beside: free = 0 }: Scene,
+  rings: readonly { members: number }[],
+): Box[] {
   const [first, second] = rings.map(({ members }) => Math.sqrt(members - 0.8))
-  if (first === undefined || second === undefined) return [box]
+  if (first === undefined || second === undefined) {
+    // The ring leaves the middle only as far as it must, and shrinks only if that is not enough.
+    const margin = Math.max(0, box.right - box.left - (box.bottom - box.top)) / 2
+    return [
+      {
+        ...box,
+        right: box.right - (free && clamp(2 * (free + HALO_OUTSIDE - margin), 0, free + HALO_OUTSIDE)),
+      },
+    ]
+  }
   const share = Math.min(0.76, first / (first + second))
   const beside = box.right - box.left > 0.8 * (box.bottom - box.top)
   const [low, high, from, to] = beside

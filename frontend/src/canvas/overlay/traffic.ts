@@ -17,6 +17,8 @@ export interface Picture {
   drawing: Pick<Drawing, 'seats' | 'stepOf' | 'laps'>
   /** The radius of the marks with names; 0: the nodes are symbols. */
   namedRadius: number
+  /** A text fills the picture, which leaves no room for the route. */
+  isFilled?: boolean
   /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
   seats: Drawing['seats']
   loose: readonly SeatLink[]
@@ -122,7 +124,7 @@ export function routeOf(picture: Picture, { path, delivered }: Paths, { now, red
     picture.ends === 'positions' &&
     path.every(({ end }) => end < now) &&
     path.some((hop) => !hop.lost && isOnAnotherRing(picture, hop))
-  const hops = intactHops(picture.scene, isPast ? [] : path)
+  const hops = intactHops(picture.scene, isPast || picture.isFilled ? [] : path)
     .filter(({ start }) => start <= now)
     .map((hop) => ({ ...hop, u: shareOf(hop, now, reducedMotion) }))
   return routeAlong(picture, hops, delivered)

@@ -69,9 +69,12 @@ export function stepAside(clusters: readonly Cluster[]): void {
   }
 }
 
-/** Sorts faults and repairs last, so that a routine symbol at the same moment does not cover them. */
+const rankOf = ({ marks: [first] }: Cluster): number =>
+  first?.effect === 'none' ? 0 : isRoutine(first) ? 1 : 2
+
+/** Sorts publications first and faults and repairs last, so that a frequent symbol does not cover a rarer symbol. */
 export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
-  clusters.toSorted((a, b) => Number(isRoutine(b.marks[0])) - Number(isRoutine(a.marks[0])))
+  clusters.toSorted((a, b) => rankOf(a) - rankOf(b))
 
 /** Returns the label of a single mark, or a count such as "3 faults" for several marks. */
 export function labelOf(c: Cluster): string {

@@ -1,0 +1,152 @@
+/** Paints the card of one entry, with its bar of age. It stands inside the ring, or beside a ring that is too small. */
+import { isCut } from '../canvas/failures'
+import type { Band } from '../canvas/overlay/band'
+import type { Figure } from '../canvas/overlay/figure'
+import { markSize } from '../canvas/overlay/nodes'
+import { positionText } from '../canvas/overlay/ringGround'
+import { fontOf, rimOf } from '../canvas/overlay/ringLayout'
+import { fill, polyline, setFont, stroke, strokeLine } from '../canvas/pen'
+import { boxAround, clamp } from '../canvas/room'
+import type { Ink, Theme } from '../canvas/theme'
+import type { Box } from '../util/box'
+import { sortBy } from '../util/lists'
+import { disc, layOutCard, rectangle, type Area, type Ruler } from './cardLayout'
+import { marksOf, type AgeBar, type EntryCard, type Phrase } from './leaseWords'
+import { styleOf } from './stretchPainter'
+
+/** A ring of the first size holds a whole card, and a ring of the second size the card's first lines, px. */
+const [ROOMY, TIGHT] = [390, 330]
+/** Beside the ring, a card has a width in this range, px. */
+const [NARROWEST, WIDEST] = [136, 230]
+/** The gap between the band and a card beside it, px. */
+const GAP = 12
+const FONTS = [14, 13, 12, 11]
+/** The bar is this much longer than the later of its marks, because an entry outlives its expiry until a check. */
+const BEYOND = 1.15
+const POINTER = [0, 0, -1.3, -0.8, -1.3, 0.8]
+
+const INKS = { strong: 'ink', old: 'wrong-ink', new: 'sub', rule: 'ink-2' } satisfies Record<string, Ink>
+const weightOf = ({ tone }: Phrase): number => (tone && tone !== 'rule' ? 650 : 400)
+
+/** Returns the radius inside the marks of a ring, where its numbers end. */
+const insideMarks = ({ scene, drawing }: Figure, { g }: Band): number =>
+  g.radius - rimOf(markSize(scene, drawing.room)) - 1
+const insideNumbers = (figure: Figure, band: Band): number =>
+  insideMarks(figure, band) - 2.2 * fontOf(figure.scene)
+
+/** Returns the width that the card needs beside the ring, in a picture of this width; 0: it stands inside. */
+export function widthBeside({ scene, drawing, seats, failed }: Figure, width: number): number {
+  const { box, theme } = scene
+  const side = Math.min(box.right - box.left, box.bottom - box.top)
+  const isOccupied = seats.length > drawing.seats.length || failed.some(({ link }) => isCut(scene, link))
+  const spare = Math.floor(width - side - 3 * GAP)
+  const least = spare < NARROWEST * theme.scale ? TIGHT : isOccupied ? Infinity : ROOMY
+  if (drawing.laps?.length !== 1 || side >= least * theme.scale) return 0
+  return clamp(spare, NARROWEST * theme.scale, WIDEST * theme.scale) + GAP
+}
+
+function areaOf(figure: Figure, band: Band, beside: number, taken: readonly Box[]): Area {
+  const { cx, cy } = band.g
+  if (!beside) return disc(cx, cy, insideNumbers(figure, band), taken)
+  const { top, bottom } = figure.scene.box
+  const left = cx + band.outer + GAP
+  return rectangle({ left, right: left + beside - GAP, top, bottom })
+}
+
+function paintBar(ctx: CanvasRenderingContext2D, theme: Theme, bar: AgeBar, box: Box, font: number): void {
+  const { color } = theme
+  const { left, right } = box
+  const [top, height] = [box.top + 0.75 * font, 0.75 * font]
+  const xOf = (s: number): number =>
+    left + (right - left) * Math.min(1, s / (BEYOND * Math.max(bar.stale_s, bar.expiry_s)))
+  ctx.fillStyle = color.line
+  ctx.fillRect(left, top, right - left, height)
+  const style = styleOf(theme, bar.look === 'right' ? 'replaced' : bar.look)
+  ctx.beginPath()
+  ctx.rect(left, top, xOf(bar.age_s) - left, height)
+  fill(ctx, style.fill)
+  if (style.rim) stroke(ctx, style.rim, 1)
+  ctx.beginPath()
+  polyline(ctx, POINTER, xOf(bar.age_s), top - 1, Math.PI / 2, 0.4 * font)
+  fill(ctx, color.ink)
+  setFont(ctx, theme, 400, Math.max(10, font - 1), 'left')
+  // The later label is placed first, and the earlier label gives way to it.
+  let limit = right + 4
+  for (const { at_s, text } of sortBy(marksOf(bar), (mark) => -mark.at_s)) {
+    const [x, { width }] = [xOf(at_s), ctx.measureText(text)]
+    strokeLine(ctx, x, top - 1, x, top + height + 3, color.ink, 1.2)
+    const isLater = limit > right
+    const start = Math.min(
+      limit - width,
+      Math.max(isLater ? (left + right - width / 3) / 2 : left, x - width / 2),
+    )
+    ctx.fillStyle = color['ink-2']
+    ctx.fillText(text, start, top + height + 0.85 * font)
+    limit = start - 0.7 * font
+  }
+}
+
+/** Paints a card, and returns its boxes. `beside` is the result of `widthBeside`. */
+export function paintCard(
+  ctx: CanvasRenderingContext2D,
+  figure: Figure,
+  band: Band,
+  card: EntryCard,
+  beside: number,
+  taken: readonly Box[],
+): Box[] {
+  const { theme } = figure.scene
+  const widths = new Map<string, number>()
+  const ruler: Ruler = (phrase, size) => {
+    const key = `${weightOf(phrase)} ${size} ${phrase.text}`
+    if (!widths.has(key)) {
+      setFont(ctx, theme, weightOf(phrase), size)
+      widths.set(key, ctx.measureText(phrase.text).width)
+    }
+    return widths.get(key)!
+  }
+  const fonts = FONTS.map((font) => font * theme.scale)
+  const layout = layOutCard(card, areaOf(figure, band, beside, taken), fonts, ruler)
+  if (!layout) return []
+  const { font, lines, bar } = layout
+  const boxes = [...lines, ...(bar ? [bar] : [])]
+  // Routes and shortcuts run through the inside of the ring.
+  ctx.beginPath()
+  for (const { left, top, right, bottom } of boxes)
+    ctx.rect(left - 4, top - 3, right - left + 8, bottom - top + 6)
+  ctx.globalAlpha = 0.92
+  fill(ctx, theme.color.paper)
+  ctx.globalAlpha = 1
+  for (const { pieces, top, bottom } of lines)
+    for (const piece of pieces) {
+      setFont(ctx, theme, weightOf(piece), font, 'left')
+      // SVG drops the spaces at the ends of a text.
+      const indent = piece.text.startsWith(' ') ? ctx.measureText(' ').width : 0
+      ctx.fillStyle = theme.color[INKS[piece.tone ?? 'strong']]
+      ctx.fillText(piece.text.trim(), piece.x + indent, (top + bottom) / 2)
+    }
+  if (bar && card.bar) paintBar(ctx, theme, card.bar, bar, font)
+  return boxes
+}
+
+/** Marks the position of the card's entry with its number on a dark ground. Returns the box of that number. */
+export function paintPosition(
+  ctx: CanvasRenderingContext2D,
+  figure: Figure,
+  band: Band,
+  position: number,
+): Box {
+  const { theme } = figure.scene
+  const [font, text] = [fontOf(figure.scene), positionText(position)]
+  setFont(ctx, theme, 650, font)
+  const [halfWidth, halfHeight] = [ctx.measureText(text).width / 2 + 3, 0.66 * font]
+  const flat = Math.abs(Math.cos(band.g.angle(position)))
+  const at = band.g.at(position, insideMarks(figure, band) + 2 - flat * halfWidth - (1 - flat) * halfHeight)
+  const box = boxAround(at, halfWidth, halfHeight)
+  ctx.beginPath()
+  ctx.roundRect(box.left, box.top, 2 * halfWidth, 2 * halfHeight, 4)
+  fill(ctx, theme.color.ink)
+  ctx.fillStyle = theme.color.paper
+  ctx.fillText(text, at.x, at.y + 0.5)
+  return box
+}
