@@ -3,9 +3,7 @@
 from itertools import dropwhile
 
 from engine.commands.command import Command
-from engine.commands.fail_node import FailNode
 from engine.commands.publish import Publish
-from engine.commands.remove_node import RemoveNode
 from engine.commands.subscribe import Unsubscribe
 from engine.documents.content import matches
 from engine.run.records.deliveries import Publication
@@ -43,8 +41,6 @@ def switched_off(run: Run, publication: Publication) -> set[int]:
     """Return the nodes that were switched off or removed while the publication was in transit."""
     ids: set[str] = set()
     for command in _during(run, publication):
-        if isinstance(command, FailNode):
-            ids.update(command.ids)
-        elif isinstance(command, RemoveNode):
-            ids.add(command.node)
+        if command.outage and command.outage.of == "nodes" and command.outage.takes_out:
+            ids.update(node for (node,) in command.targets(run.schedule.registry))
     return {v for v, node in enumerate(run.network.ids) if node in ids}

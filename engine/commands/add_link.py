@@ -6,7 +6,8 @@ from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
-from engine.commands.world import World, directions
+from engine.commands.outage import Outage
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.field_types import Link
@@ -18,6 +19,7 @@ class AddLink(Command):
     title = "Link"
     wording = Wording("{link}", "are linked", "were linked", "links are added")
     symbol, effect = "join", "change"
+    outage = Outage("links", "restores")
     covered_by = (Promise.JOIN,)
     edits_network = True
     reshapes = True
@@ -45,7 +47,7 @@ class AddLink(Command):
         """Record the new link in the registry, which validates later commands. An earlier removal or failure is undone."""
         registry.cables.add(registry.pair(*self.link))
         registry.removed.discard(registry.pair(*self.link))
-        registry.cut -= directions(self.link, oneway=False)
+        super().follow(registry)
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.add_link(*map(simulation.network.index, self.link))
@@ -57,6 +59,7 @@ class RemoveLink(Command):
     title = "Remove"
     wording = Wording("{link}", "is removed", "was removed", "links are removed")
     symbol, effect = "cross", "fault"
+    outage = Outage("links", "removes")
     covered_by = (Promise.LINK_FAILS,)
     edits_network = True
     menu = Menu("link", "delete")
@@ -67,11 +70,6 @@ class RemoveLink(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)
         _check_ends(registry, self.link, f"{path}.link")
-
-    def follow(self, registry: NodeRegistry) -> None:
-        """Record the link as removed in the registry, which validates later commands."""
-        registry.removed.add(registry.pair(*self.link))
-        registry.cables.discard(registry.pair(*self.link))
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.remove_link(*map(simulation.network.index, self.link))

@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
-from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Outage
 from engine.commands.world import World, directions
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
@@ -18,15 +18,13 @@ class FailLink(Command):
     title = "Cut"
     wording = Wording("{link}", "fails", "failed", "links fail")
     symbol, effect = "cross", "fault"
+    outage = Outage("links", "fails")
     covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="works")
 
     do: Literal["fail-link"]
     link: Link = Field(description="the two ends of the link")
     oneway: Boolean = Field(default=False, description="fail only from the first node to the second")
-
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.cut |= directions(self.link, self.oneway)
 
     def apply(self, simulation: World, index: int) -> None:
         a, b = map(simulation.network.index, self.link)
@@ -39,15 +37,13 @@ class RestoreLink(Command):
     title = "Restore"
     wording = Wording("{link}", "works again", "worked again", "links work again")
     symbol, effect = "restore", "repair"
+    outage = Outage("links", "restores")
     covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="failed")
 
     do: Literal["restore-link"]
     link: Link = Field(description="the two ends of the link")
     oneway: Boolean = Field(default=False, description="restore only from the first node to the second")
-
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.cut -= directions(self.link, self.oneway)
 
     def check_live(self, simulation: World, path: str) -> None:
         """Raise ScenarioError if the link is down only because of the network's link trace, which this cannot override."""

@@ -4,7 +4,7 @@ from typing import Literal
 
 from engine.commands.command import Menu, Wording
 from engine.commands.node_command import NodeCommand
-from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Outage
 from engine.commands.world import World
 from engine.core.promises import Promise
 
@@ -15,13 +15,11 @@ class FailNode(NodeCommand):
     title = "Switch off"
     wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail", ("fail", "failed"))
     symbol, effect = "cross", "fault"
+    outage = Outage("nodes", "fails")
     covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "f", when="works")
 
     do: Literal["fail-node"]
-
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.failed.update(self.ids)
 
     def apply(self, simulation: World, index: int) -> None:
         for node in self.ids:
@@ -36,14 +34,12 @@ class RestoreNode(NodeCommand):
         "[{node}][{nodes}]", "works again", "worked again", "nodes work again", ("work again", "worked again")
     )
     symbol, effect = "restore", "repair"
+    outage = Outage("nodes", "restores")
     covered_by = (Promise.REBOOT,)
     menu = Menu("node", "f", when="failed")
     changes_failed_nodes = True
 
     do: Literal["restore-node"]
-
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.failed.difference_update(self.ids)
 
     def apply(self, simulation: World, index: int) -> None:
         for node in self.ids:

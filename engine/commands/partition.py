@@ -1,11 +1,13 @@
 """The command `partition` splits the network in two, and `restore-all` restores all failed links."""
 
+from collections.abc import Set
 from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Outage, Target
 from engine.commands.world import World
 from engine.core.promises import Promise
 from engine.networks.node_choice import NodeChoice
@@ -17,17 +19,18 @@ class Partition(Command):
     title = "Partition the network"
     wording = Wording("the network", "is partitioned", "was partitioned", "cuts")
     symbol, effect = "cross", "fault"
+    outage = Outage("links", "fails")
     covered_by = (Promise.PARTITION,)
 
     do: Literal["partition"]
     nodes: NodeChoice = Field(description="the nodes on one side of the cut")
 
-    def follow(self, registry: NodeRegistry) -> None:
-        """Record in the registry that all links between the selected nodes and the other nodes have failed."""
+    def targets(self, registry: NodeRegistry) -> Set[Target]:
+        """Return both directions of all links between the selected nodes and the other nodes."""
         inside = set(self.node_ids)
-        for a, b in registry.links():
-            if (a in inside) != (b in inside):
-                registry.cut |= {(a, b), (b, a)}
+        return {
+            way for a, b in registry.links() if (a in inside) != (b in inside) for way in ((a, b), (b, a))
+        }
 
     def apply(self, simulation: World, index: int) -> None:
         inside = {simulation.network.index(node) for node in self.node_ids}
@@ -41,12 +44,13 @@ class RestoreAll(Command):
     title = "Restore all links"
     wording = Wording("every link", "works again", "worked again", "repairs of all links")
     symbol, effect = "restore", "repair"
+    outage = Outage("links", "restores")
     covered_by = (Promise.LINK_FAILS,)
 
     do: Literal["restore-all"]
 
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.cut.clear()
+    def targets(self, registry: NodeRegistry) -> Set[Target]:
+        return set(registry.cut)
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.restore_all_links()

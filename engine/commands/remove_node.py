@@ -6,6 +6,7 @@ from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Outage
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
@@ -18,6 +19,7 @@ class RemoveNode(Command):
     title = "Remove"
     wording = Wording("{node}", "is removed", "was removed", "nodes are removed")
     symbol, effect = "cross", "fault"
+    outage = Outage("nodes", "removes")
     covered_by = (Promise.NODE_FAILS,)
     edits_network = True
     menu = Menu("node", "delete")
@@ -31,10 +33,6 @@ class RemoveNode(Command):
             raise ScenarioError(
                 f"{path}.node", self.node, "a network with other nodes", "this is the last node"
             )
-
-    def follow(self, registry: NodeRegistry) -> None:
-        registry.removed_nodes.add(self.node)
-        registry.failed.add(self.node)
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.remove_node(simulation.network.index(self.node))

@@ -7,6 +7,7 @@ from functools import cache, lru_cache
 from math import prod
 from typing import Any
 
+from engine.commands.registry import COMMANDS
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import Explicit
 from engine.networks.topology import Topology, load_topology
@@ -23,7 +24,9 @@ from engine.sweeps.automatic import TIMES, AutomaticTimes
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import is_removed
 
-_SWITCHING = ("add-node", "remove-node", "leave", "fail-node", "restore-node", "restore-all", "storm")
+_SWITCHING = {"add-node", "leave", "restore-all", "storm"} | {
+    c.name() for c in COMMANDS if c.outage and c.outage.of == "nodes"
+}
 """The commands that can change which radios are switched on."""
 _WARNED_POINTS, _FURTHER_RIVALS = 2_000, 8
 """Warnings examine the first points of a sweep, and for each of them about this many rivals among the other points."""

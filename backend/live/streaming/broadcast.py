@@ -31,7 +31,7 @@ from backend.live.streaming.trace_reader import TraceBatch, TraceReader
 from backend.live.streaming.viewer import Viewer
 from backend.live.streaming.warning_cache import WarningCache
 from backend.live.timeline.branches import Branches
-from backend.live.timeline.history import Curves, history, thinned
+from backend.live.timeline.history import Curves, effect_of, history, thinned
 from backend.live.timeline.session_start import ExpectedDigest
 from backend.live.wire.connection import VERSION, Close
 from backend.live.wire.status import RunState, Travel
@@ -489,7 +489,11 @@ class Broadcast:
             event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
             named = self.run.named_command(index)
             text = EventMessage(
-                index=event_index, event=event, by=source, named=None if named == event else named
+                index=event_index,
+                event=event,
+                by=source,
+                named=None if named == event else named,
+                effect=effect_of(self.run, index),
             ).model_dump_json()
             for viewer in self.viewers:
                 if index >= known_events or index == owners_latest:

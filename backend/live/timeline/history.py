@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from backend.live.wire.log_lines import Line
-from backend.live.wire.timeline import MAX_HISTORY, Attached, History, Reached
+from backend.live.wire.timeline import MAX_HISTORY, Attached, CommandEffect, History, Reached
 from engine.run.measure.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 
@@ -14,6 +14,8 @@ Sample = tuple[float, tuple[int, ...]]
 """A time, and the number of wrong variables in each layer."""
 
 MAX_ATTACHED = 5_000
+MAX_TARGETS = 10_000
+"""The history lists the effects of the latest commands until they have about this many targets."""
 
 
 @dataclass
@@ -118,6 +120,33 @@ def reached(run: Run) -> Reached:
     )
 
 
+def effect_of(run: Run, index: int) -> CommandEffect | None:
+    """Return what an executed command has done, or None if it has an effect but no `outage`, like a hidden fault."""
+    command, has_effect = run.event(index)[1], index not in run.without_effect
+    if has_effect and not command.outage:
+        return None
+    return CommandEffect(
+        index=index if index >= 0 else None,
+        t=command.t,
+        has_effect=has_effect,
+        change=command.outage.change if command.outage else None,
+        targets=[list(target) for target in run.schedule.targets[index]] if command.outage else [],
+    )
+
+
+def effects(run: Run) -> list[CommandEffect]:
+    """Return the effects of the latest commands, in order."""
+    found, room = [], MAX_TARGETS
+    for index in reversed(run.applied):
+        is_listed = index in run.schedule.targets or (index >= 0 and index in run.without_effect)
+        if is_listed and (effect := effect_of(run, index)):
+            found.append(effect)
+            room -= max(len(effect.targets), MAX_TARGETS // MAX_HISTORY)
+            if room <= 0:
+                break
+    return found[::-1]
+
+
 def history(run: Run, curves: Curves, log: list[Line]) -> History:
     """Return the `history` message, which a viewer needs to draw the time line and the event log.
 
@@ -128,6 +157,7 @@ def history(run: Run, curves: Curves, log: list[Line]) -> History:
     choosers = (k for k, event in events if played.get(k, event) is not event and played[k] != event)
     return History(
         named={k: run.named_command(k) for k in choosers},
+        effects=effects(run),
         t=[t for t, _ in curves.rows],
         wrong=[[row[k] for _, row in curves.rows] for k in range(len(run.layers))],
         since=list(run.since),

@@ -6,6 +6,7 @@ from pydantic import Field
 
 from backend.live.wire.base import Outgoing
 from backend.live.wire.log_lines import Line
+from engine.documents.field_types import if_set
 
 MAX_HISTORY = 2_000
 
@@ -62,6 +63,18 @@ class Branches(Outgoing):
     others: list[Branch]
 
 
+class CommandEffect(Outgoing):
+    """What an executed command has done, if it has an `outage` or has changed nothing."""
+
+    index: int | None = Field(description="its index in the scenario's events; null: it was generated")
+    t: float
+    has_effect: bool = Field(description="false: it has changed nothing for the working nodes")
+    change: Literal["fails", "restores", "removes"] | None = Field(description="null: it has no `outage`")
+    targets: list[list[str]] = Field(
+        description="each a node as [id], or a direction of a link as [sender, receiver]"
+    )
+
+
 By = Literal["owner", "scenario", "event", "workload"]
 
 
@@ -84,6 +97,7 @@ class EventMessage(Outgoing):
         description="the command with the ids of its nodes, if it has chosen up to eight nodes; "
         "or the note that replaces it, if the radio leaves out its link",
     )
+    effect: CommandEffect | None = if_set("missing if the command has an effect, but no `outage`")
 
 
 class Attached(Outgoing):
@@ -112,3 +126,4 @@ class History(Outgoing):
         default={},
         description="by index: the scenario's events that have chosen nodes or become notes, as in `event`",
     )
+    effects: list[CommandEffect] = Field(default=[], description="of the latest commands, as in `event`")

@@ -8,23 +8,18 @@ If errors of the top layer begin when no effect is pending any more, for example
 subscription is spreading, they count for that subscription.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
-from engine.commands.add_link import AddLink, RemoveLink
 from engine.commands.attach import Attach
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import ANY, Command
 from engine.commands.corrupt import Corrupt
 from engine.commands.corrupt_messages import CorruptMessages
-from engine.commands.fail_link import FailLink, RestoreLink
-from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.halt import Go, Halt
 from engine.commands.inject import Inject
 from engine.commands.losses import LossBurst, LossBurstOver, SetLoss
 from engine.commands.move_node import MoveNode
-from engine.commands.partition import Partition, RestoreAll
-from engine.commands.plant import Plant
-from engine.commands.remove_node import RemoveNode
+from engine.commands.outage import Target, only_part
 from engine.commands.request import Request
 from engine.commands.reschedule import Reschedule
 from engine.commands.set_timer import SetTimer
@@ -37,12 +32,15 @@ _NO_LOSS = 5e-7
 """The highest loss that is rounded to 0."""
 
 
-def takes_effect(command: Command, simulation: Simulation, index: int) -> bool:
-    """Apply a command, and return False if it has certainly changed nothing for the nodes that work."""
-    ordinary = command.ordinary_command() if isinstance(command, Plant) else command
-    has_target, before = _has_target(ordinary, simulation), _state(ordinary, simulation)
+def takes_effect(command: Command, targets: Collection[Target], simulation: Simulation, index: int) -> bool:
+    """Apply a command, and return False if it has certainly changed nothing for the nodes that work.
+
+    `targets` are those of its `outage`.
+    """
+    ordinary = command.ordinary_command()
+    has_target, before = _has_target(ordinary, simulation), _state(ordinary, targets, simulation)
     command.apply(simulation, index)
-    has_effect = has_target and (before is None or before != _state(ordinary, simulation))
+    has_effect = has_target and (before is None or before != _state(ordinary, targets, simulation))
     if has_effect and command.changes_loss:
         simulation.interventions.lost_s = simulation.sim.now
     return has_effect
@@ -55,7 +53,7 @@ def _has_target(command: Command, simulation: Simulation) -> bool:
         return simulation.is_alive(simulation.network.index(node))
 
     match command:
-        case Request() | SetTimer() | MoveNode() | Attach() | RemoveNode():
+        case Request() | SetTimer() | MoveNode() | Attach():
             return works(command.node)
         case Inject():
             return works(command.to)
@@ -66,29 +64,16 @@ def _has_target(command: Command, simulation: Simulation) -> bool:
     return True
 
 
-def _state(command: Command, simulation: Simulation) -> object:
+def _state(command: Command, targets: Collection[Target], simulation: Simulation) -> object:
     """Return the part of the simulation that the command may change, or None if that cannot be compared."""
     network = simulation.network
+    if command.outage and command.outage.of == "nodes":
+        return [simulation.is_alive(network.index(node)) for (node,) in targets]
+    if command.outage:
+        return _link_state(simulation, only_part(targets) if command.target_link else None)
     match command:
-        case FailNode() | RestoreNode():
-            return [simulation.is_alive(network.index(node)) for node in command.ids]
-        case FailLink() | RestoreLink() | AddLink() | RemoveLink() | SetLoss() | LossBurst() if command.link:
-            a, b = map(network.index, command.link)
-            return _losses(simulation, [(a, b)])
-        case Partition() | RestoreAll() | SetLoss() | LossBurst() | LossBurstOver():
-            if not simulation.nodes_meet:
-                return _losses(simulation, network.links)
-            # Mobile nodes have too many links to compare, so the settings are compared instead.
-            losses = simulation.losses
-            is_alive = simulation.is_alive
-            bursts = sum(
-                losses.bursts.count_above(_NO_LOSS, target)
-                for target in losses.bursts.targets
-                if not isinstance(target, int) or is_alive(target)
-            )
-            cut = sum(is_alive(v) and is_alive(w) for v, w in simulation.cut)
-            by_link = {way: round(loss, _LOSS_DIGITS) for way, loss in losses.by_link.items()}
-            return cut, round(losses.base, _LOSS_DIGITS), by_link, bursts
+        case SetLoss() | LossBurst() | LossBurstOver():
+            return _link_state(simulation, command.target_link)
         case MoveNode() | Attach():
             v = network.index(command.node)
             position = network.position(v) if knows_places(simulation.spec) else None
@@ -100,6 +85,26 @@ def _state(command: Command, simulation: Simulation) -> object:
         case CorruptMessages():
             return simulation.interventions.corrupted_messages
     return None
+
+
+def _link_state(simulation: Simulation, link: Target | None) -> object:
+    """Return what decides whether messages cross this link, or with None, any link."""
+    if link:
+        a, b = map(simulation.network.index, link)
+        return _losses(simulation, [(a, b)])
+    if not simulation.nodes_meet:
+        return _losses(simulation, simulation.network.links)
+    # Mobile nodes have too many links to compare, so the settings are compared instead.
+    losses = simulation.losses
+    is_alive = simulation.is_alive
+    bursts = sum(
+        losses.bursts.count_above(_NO_LOSS, target)
+        for target in losses.bursts.targets
+        if not isinstance(target, int) or is_alive(target)
+    )
+    cut = sum(is_alive(v) and is_alive(w) for v, w in simulation.cut)
+    by_link = {way: round(loss, _LOSS_DIGITS) for way, loss in losses.by_link.items()}
+    return cut, round(losses.base, _LOSS_DIGITS), by_link, bursts
 
 
 def _judged_links(simulation: Simulation, v: int) -> object:

@@ -3,10 +3,7 @@
 from collections import Counter
 from math import fsum
 
-from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.node_registry import NodeRegistry
-from engine.commands.plant import Plant
-from engine.commands.remove_node import RemoveNode
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.run.state import RunState
 
@@ -22,20 +19,18 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     held = Counter[str]()  # the number of subscriptions by node
     for index in run.applied:
         # The schedule has the document's commands with the nodes that their selections have chosen.
-        command, change = run.executed_command(index), 0
-        command = (
-            command.ordinary_command() if isinstance(command, Plant) and not command.corrupts else command
-        )
+        command, change = run.executed_command(index).ordinary_command(), 0
         if isinstance(command, Subscribe | Unsubscribe):
             subscribers = registry.subscribers.setdefault(command.subject, {})
             before = len(subscribers)
             command.follow(registry)
             change = len(subscribers) - before  # a failed node ignores requests
             held[command.node] += change
-        elif isinstance(command, FailNode | RestoreNode | RemoveNode):
-            nodes = {command.node} if isinstance(command, RemoveNode) else set(command.ids)
+        elif command.outage and command.outage.of == "nodes":
+            targets = run.schedule.targets[index]
+            nodes = {node for (node,) in targets}
             before = sum(held[node] for node in nodes & registry.failed)
-            command.follow(registry)
+            command.outage.record(targets, registry)
             change = before - sum(held[node] for node in nodes & registry.failed)
         if change:
             changes_s.append(change * max(0.0, run.now - max(command.t, begin_s)))

@@ -2,13 +2,14 @@
 
 from collections.abc import Hashable, Iterable
 
-from engine.commands.add_link import AddLink, RemoveLink
+from engine.commands.add_link import AddLink
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.halt import Go, Halt
 from engine.commands.losses import LossBurst, LossBurstOver, SetLoss
-from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Outage
 from engine.commands.world import directions
+from engine.scenario.schedule import Schedule
 
 _Direction = tuple[str, str]
 
@@ -23,8 +24,8 @@ class Outages:
             tuple[_Direction | None, float, float]
         ] = []  # where (None: everywhere), rate, time
 
-    def follow(self, index: int, command: Command, registry: NodeRegistry) -> float | None:
-        """Read a command that `registry` has followed. Return the time of the first fault that it undoes, if any."""
+    def follow(self, index: int, command: Command, schedule: Schedule) -> float | None:
+        """Read a command that `schedule` has executed. Return the time of the first fault that it undoes, if any."""
         if command.service or not command.disturbs:
             return None
         t, others = command.t, self._others
@@ -39,8 +40,8 @@ class Outages:
                 ended = _update(others, t, begun=["go"])
             case Halt():
                 ended = _update(others, t, over=["go"])
-            case RemoveLink():
-                ended = _update(others, t, begun=[frozenset(command.link)])
+            case _ if command.outage == Outage("links", "removes"):
+                ended = _update(others, t, begun=map(frozenset, schedule.targets[index]))
             case AddLink():
                 ended = _update(others, t, over=[frozenset(command.link)])
             case ChangeLinks():
@@ -52,7 +53,7 @@ class Outages:
                 silent = {way for way, ratio in ratios.items() if not ratio}
                 ended = _update(others, t, silent, ratios.keys() - silent)
             case _:
-                down: set[Hashable] = {*registry.failed, *registry.cut}
+                down: set[Hashable] = {*schedule.registry.failed, *schedule.registry.cut}
                 ended = _update(self._down, t, down, self._down.keys() - down)
                 ended = ended if command.effect == "repair" else []  # removing a failed node repairs nothing
         return min(ended, default=None)

@@ -24,6 +24,7 @@ from dataclasses import dataclass, field
 from math import ceil, inf
 from typing import Any, Literal, NamedTuple
 
+from engine.commands.registry import COMMANDS
 from engine.core.declare import ProtocolSpec
 from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.relapses import Relapses
@@ -31,7 +32,7 @@ from engine.run.records.relapses import Relapses
 KEPT = 1_000
 """How many episodes are remembered: the latest episodes, and always the episode of the last fault."""
 _SUBSCRIPTIONS = frozenset(("subscribe", "unsubscribe"))
-_SHOW_AT_ONCE = _SUBSCRIPTIONS | {"fail-node", "fail-link", "partition", "remove-node", "remove-link"}
+_SHOW_AT_ONCE = _SUBSCRIPTIONS | {c.name() for c in COMMANDS if c.outage and c.outage.takes_out}
 """The judges see these commands in their next sample. Every other fault can hide in a lease or a timer."""
 _GAP_S = 10.0
 """The field `relapsed_s` reports errors that return after all layers were legitimate for this long."""

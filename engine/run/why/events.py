@@ -19,6 +19,7 @@ from typing import NamedTuple
 from engine.commands.add_node import AddNode
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
+from engine.commands.outage import Outage, Target
 from engine.core.trace import BY_CHANCE, REASONS
 from engine.documents.wording import enumerated
 from engine.run.run import Run
@@ -34,7 +35,6 @@ NAMED_EVENTS = 2
 """If more commands are the cause together, the others are only counted."""
 FORMING_S = 30.0
 """Until this time, a value that has never been right is blamed on the start, even if messages get lost."""
-_CUTS = ("fail-link", "partition")
 _OUT_OF_DATE = "was out of date"
 
 
@@ -298,24 +298,23 @@ class Events:
             return "it", f"had subscribed {'only ' * (command.t < self._t)}{self._when(command.t)}"
         subject, did = self._words.brief(command)
         did += f"{',' * (did[-1].isdigit() or did.endswith(('%', ' s')))} {self._when(command.t)}"
-        repair = self.repair_of(command)
-        return (
-            subject,
-            did
-            if repair is None
-            else f"{did} and {'was rejoined' if command.do == 'partition' else 'came back'} {self._when(repair.t)}",
-        )
+        if (repair := self.repair_of(command)) is None:
+            return subject, did
+        is_split = command.outage == Outage("links", "fails") and not command.target_link
+        return subject, f"{did} and {'was rejoined' if is_split else 'came back'} {self._when(repair.t)}"
 
     def repair_of(self, fault: Command) -> Command | None:
-        """Return the command that has undone a failure or a partition before the publication."""
-        nodes, undoes = set(self._words.nodes(fault)), fault.do.replace("fail-", "restore-")
-        for c in self._search.commands.values():
-            is_own = c.do == undoes and nodes <= set(self._words.nodes(c) or nodes)
-            if getattr(c, "oneway", False):  # the other direction may still be cut
-                is_own &= getattr(fault, "oneway", False) and self._words.nodes(c) == self._words.nodes(fault)
-            is_repair = (is_own and undoes != fault.do) or (c.do == "restore-all" and fault.do in _CUTS)
-            if is_repair and fault.t <= c.t <= self._t:
-                return c
+        """Return the command that has restored the last of a failure's targets before the publication."""
+        if not fault.outage or fault.outage.change != "fails":
+            return None
+        down: set[Target] = set()
+        for index, c in self._search.commands.items():
+            if c == fault and not down:
+                down.update(self._search.replays.targets[index])
+            elif down and c.outage and not c.outage.takes_out and c.t <= self._t:
+                down.difference_update(self._search.replays.targets[index])
+                if not down:
+                    return c
         return None
 
     def _after(self, t: float) -> str:

@@ -10,6 +10,7 @@ from typing import Any, TypeAlias
 
 from engine.commands.add_link import AddLink
 from engine.commands.command import Command
+from engine.commands.outage import Target
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
@@ -113,12 +114,15 @@ class Replays:
         self.can_copy_nodes = True
         self.sources: dict[int, int] = {}
         """For each generated command, the index of the event that has generated it."""
+        self.targets: dict[int, tuple[Target, ...]] = {}
+        """The targets of each command's `outage`, by index."""
         self.commands: dict[int, Command] = {}
         """The commands that the replays with corrections have come to, by index."""
         self._copy: Callable[[], Run] = lambda: self.before(publication.t)
 
     def note_source(self, run: Run, index: int) -> None:
-        """Enter a command that the run has come to into `sources`, if an event has generated it."""
+        """Enter a command that the run has come to into `targets`, and into `sources` if an event has generated it."""
+        self.targets[index] = run.schedule.targets.get(index, ())
         if index < 0 and (source := run.event(index)[0]) is not None:
             self.sources[index] = source
 

@@ -242,9 +242,9 @@ class Describer:
 
     def _fault_of_loss(self, saved: Saved, how: str, t: float) -> list[Command]:
         """Return the latest fault that has broken the link or its receiver, or has made the radio lossy."""
-        link = {saved.node, saved.to}
+        link, ids, run = {saved.node, saved.to}, self.ids, self.run
 
-        def fits(command: Command) -> bool:
+        def fits(index: int, command: Command) -> bool:
             """Whether the command can have caused this loss."""
             nodes = set(self.words.nodes(command))
             if how in NEEDS_NO_EVENT:
@@ -254,11 +254,17 @@ class Describer:
                     and is_here
                     and how == ("command" if command.do == "drop-message" else "loss")
                 )
+            if not (command.outage and command.outage.takes_out):
+                return False
             if how == "dead-node":
-                return command.do in ("fail-node", "remove-node") and saved.to in nodes
-            return command.do == "partition" or (command.do in ("fail-link", "remove-link") and nodes == link)
+                return (ids[saved.to],) in self.replays.targets[index]
+            # The targets of a partition lack the links that mobile nodes have formed since the start.
+            is_anywhere = (
+                run.simulation.nodes_meet and command.outage.of == "links" and not command.target_link
+            )
+            return is_anywhere or (ids[saved.node], ids[saved.to]) in self.replays.targets[index]
 
-        latest = [c for c in self.search.commands.values() if c.t <= t and fits(c)][-1:]
+        latest = [c for k, c in self.search.commands.items() if c.t <= t and fits(k, c)][-1:]
         return [c for c in latest if c.effect == "fault" and getattr(c, "loss", None) != 0]
 
     def fault(self, command: Command) -> WhyStep:

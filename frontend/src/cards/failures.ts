@@ -1,39 +1,6 @@
-/** Finds since when a node or link has been down, and how many publications it has lost, as far as the run knows. */
+/** Finds how many publications a failed node or link has lost, as far as the run knows. */
 import type { LogLine } from '../run/measures/logLines'
 import { IN_BATCH, endsAt, flightSlot, type Flights, type MessageKind } from '../run/model'
-import type { ScenarioEvent } from '../run/scenario'
-
-/** A node's id, or the ids of a link's ends. */
-type Place = readonly string[]
-
-/** Whether an event fails the node or link (true), may change it otherwise (false), or leaves it alone (undefined). */
-function fails(event: ScenarioEvent, place: Place): boolean | undefined {
-  const listed = Array.isArray(event.nodes) ? event.nodes : null
-  if (place.length === 1) {
-    if (event.do !== 'fail-node' && event.do !== 'restore-node') return undefined
-    const named = listed ?? (event.node === undefined || event.node === '*' ? null : [event.node])
-    if (!named) return false // the engine chooses the nodes
-    return named.includes(place[0]!) ? event.do === 'fail-node' : undefined
-  }
-  if (event.do === 'restore-all') return false
-  if (event.do === 'partition')
-    return listed ? place.filter((id) => listed.includes(id)).length === 1 || undefined : false
-  if (event.do !== 'fail-link' && event.do !== 'restore-link') return undefined
-  return place.every((id) => event.link?.includes(id)) ? event.do === 'fail-link' : undefined
-}
-
-/** Returns the time of the command that failed a node or link that is down at `now`; null: the commands do not tell. */
-export function failedAt(events: readonly ScenarioEvent[], place: Place, now: number): number | null {
-  const past = events.filter(({ t = 0 }) => t <= now).toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
-  const latest = past.findLast((event) => fails(event, place) !== undefined)
-  if (!latest || !fails(latest, place)) return null
-  const since = latest.t ?? 0
-  // The scenario does not list what a storm fails and repairs.
-  const isStormy = past.some(
-    ({ do: name, t = 0, duration_s = 0 }) => name === 'storm' && t + duration_s > since,
-  )
-  return isStormy ? null : since
-}
 
 interface Traffic {
   flights: Flights

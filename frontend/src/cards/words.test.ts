@@ -2,17 +2,23 @@
 import { describe, expect, it } from 'vitest'
 import { example, place } from '../canvas/overlay/ringFixture'
 import { createCurves, createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
-import type { ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
-import type { Protocol } from '../wire/messages.gen'
-import { failedAt } from './failures'
+import type { CommandEffect, Protocol } from '../wire/messages.gen'
 import { linkWords, nodeHeadline, nodeWords, type Described } from './words'
 
 const ACCEPTED = LINK.acceptedForth | LINK.acceptedBack
 const RING = { overlays: { neighbourhood: {}, tree: {}, ring: {} }, services: ['publish', 'subscribe'] }
 
+const fails = (t: number, ...target: string[]): CommandEffect => ({
+  index: 0,
+  t,
+  has_effect: true,
+  change: 'fails',
+  targets: [target],
+})
+
 /** A triangle at 12 s. Its links are a–b, b–c and a–c. */
-function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Described {
+function triangle(protocol: object = RING, effects: CommandEffect[] = []): Described {
   const links = [
     [0, 1],
     [1, 2],
@@ -24,7 +30,7 @@ function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Descri
   return {
     model: { world, state, flights: createFlights(8), curves: createCurves([]), columns: [], frame: 0 },
     protocol: protocol as Protocol,
-    events,
+    effects,
     kinds: [{ name: 'PUB', shape: 'publication' }],
     log: [],
     hunting: false,
@@ -110,7 +116,7 @@ describe('the texts about a node', () => {
   })
 
   it('say since when it has been switched off, also on the cards of its links', () => {
-    const shown = triangle(RING, [{ do: 'fail-node', node: 'b', t: 9 }])
+    const shown = triangle(RING, [fails(9, 'b')])
     shown.model.state.flags[1] = 0
     shown.model.state.link[0] = ACCEPTED
     expect(nodeWords(1, shown).note).toBe('switched off 3.0 s ago')
@@ -138,7 +144,7 @@ describe('the texts about a link', () => {
   ])(
     'count two lost copies of a publication once, if the known messages begin at %d s',
     (oldest, sentence) => {
-      const shown = triangle(RING, [{ do: 'fail-link', link: ['b', 'a'], t: 10 }])
+      const shown = triangle(RING, [fails(10, 'b', 'a')])
       const { state, flights } = shown.model
       state.link[0] = 0
       expect(linkWords(0, shown)).toEqual({ note: 'cut 2.0 s ago', sentence: 'No message gets across.' })
@@ -149,26 +155,12 @@ describe('the texts about a link', () => {
   )
 
   it('count a copy as lost only at the end of its flight', () => {
-    const shown = triangle(RING, [{ do: 'fail-link', link: ['b', 'a'], t: 10 }])
+    const shown = triangle(RING, [fails(10, 'b', 'a')])
     const { state, flights } = shown.model
     state.link[0] = 0
     flights.lost[pushFlight(flights, 11.9, 0.3, 0, 1, -1, -1, 1, 0)] = 1
     expect(linkWords(0, shown).sentence).toBe('No message gets across.')
     state.t = 12.2
     expect(linkWords(0, shown).sentence).toBe('At least one publication lost a copy here.')
-  })
-})
-
-describe('the time of a failure', () => {
-  const cut: ScenarioEvent = { do: 'fail-link', link: ['a', 'b'], t: 5 }
-  it.each<[string, ScenarioEvent, number | null]>([
-    ['another cut', { do: 'fail-link', link: ['a', 'c'], t: 6 }, 5],
-    ['a repair in the future', { do: 'restore-all', t: 20 }, 5],
-    ['a repair', { do: 'restore-all', t: 6 }, null],
-    ['a partition between its nodes', { do: 'partition', nodes: ['a'], t: 7 }, 7],
-    ['a partition elsewhere', { do: 'partition', nodes: ['a', 'b'], t: 7 }, 5],
-    ['a storm', { do: 'storm', t: 2, duration_s: 6 }, null],
-  ])('takes %s into account', (_, event, expected) => {
-    expect(failedAt([cut, event], ['a', 'b'], 12)).toBe(expected)
   })
 })

@@ -3,6 +3,7 @@
  * protocol.
  */
 import { isAlive, isBlocked } from '../canvas/failures'
+import { failedAt } from '../run/effects'
 import { LinkKind, linkKind } from '../canvas/tree'
 import { contactsOf, flightSlot, hasFlag, FLAG, LINK } from '../run/model'
 import { longestLink } from '../run/radios'
@@ -11,9 +12,9 @@ import type { Run } from '../run/run.svelte'
 import { andList, called, capitalise, count, durationText, plural } from '../util/format'
 import { range } from '../util/lists'
 import { quantityText } from '../util/units'
-import { failedAt, lostPublications } from './failures'
+import { lostPublications } from './failures'
 
-export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> &
+export type Described = Pick<Run, 'model' | 'protocol' | 'effects' | 'kinds' | 'log' | 'hunting' | 'state'> &
   Partial<Pick<Run, 'hopScale' | 'inspect'>>
 
 /** `note` stands beside the title. */
@@ -56,7 +57,7 @@ export function peersOf(
 function downWords(shown: Described, nodes: number[], verb: string, otherwise: string): Words {
   const { world, state, flights } = shown.model
   const place = nodes.map((v) => world.ids[v] ?? '')
-  const since = failedAt(shown.events, place, state.t + 1e-6)
+  const since = failedAt(shown.effects, place, state.t + 1e-6)
   if (since === null) return { note: verb, sentence: otherwise }
   const note = state.t - since < 0.05 ? `${verb} just now` : `${verb} ${durationText(state.t - since)} ago`
   const isHere = (from: number, to: number): boolean =>

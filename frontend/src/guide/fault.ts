@@ -1,4 +1,5 @@
 /** Describes the fault that the visitor causes in the introduction, and words the captions of its repair. */
+import { changeOf } from '../run/commands'
 import type { Summary } from '../run/measures/summary'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Caption } from '../state/introduction.svelte'
@@ -9,7 +10,8 @@ export const SUGGESTED = { do: 'fail-link', link: ['F', 'K'] } satisfies Scenari
 /** The repair waits for PSVR's timers, so it is shown at this speed. */
 export const REPAIR_SPEED = 5
 
-export const isFault = (event: ScenarioEvent): boolean => event.do === 'fail-link' || event.do === 'fail-node'
+export const isFault = (event: ScenarioEvent): boolean =>
+  changeOf(event) === 'fails' && (event.link ?? event.node) !== undefined
 
 /**
  * Returns the words for the time from the fault until the visitor continues. While any node is wrong, some node is amber.

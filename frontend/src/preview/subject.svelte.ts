@@ -8,7 +8,7 @@ import { hasFailed, isAlive } from '../canvas/failures'
 import { act, subscribes } from '../commands/actions'
 import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
-import { effectOf } from '../run/commands'
+import { changeOf, effectOf } from '../run/commands'
 import { idsAt } from '../run/model'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -75,8 +75,7 @@ function ownFailure(): string {
   const event = run.events
     .slice(session.firstOwn)
     .findLast((one) => one.do === 'publish' || effectOf(one) === 'fault')
-  if (event?.do === 'fail-link') return failureKey(event.link ?? [])
-  return event?.do === 'fail-node' ? failureKey([event.node ?? '']) : ''
+  return event && changeOf(event) === 'fails' ? failureKey(event.link ?? [event.node ?? '']) : ''
 }
 
 /** Returns the last publisher that still works, or else a working node that does not subscribe, or -1. */

@@ -21,6 +21,8 @@ export interface Declaration {
   effect: Effect
   /** Whether the protocol must have a service of this name. */
   service?: boolean
+  /** What it leaves failed, restored or removed. */
+  outage?: { of: 'nodes' | 'links'; change: 'fails' | 'restores' | 'removes' }
   fields: readonly string[]
   menu: {
     target: 'node' | 'link'
@@ -144,6 +146,18 @@ export const titleWithNouns = (event: ScenarioEvent, name: Name): string =>
 /** Returns the declared effect of an event. Setting the loss to zero counts as a repair. */
 export const effectOf = (event: ScenarioEvent): Effect =>
   event.loss === 0 ? 'repair' : COMMANDS[event.do].effect
+
+/** A JSON document that the server has not checked yet may name an unknown command. */
+const outageOf = (event: ScenarioEvent) => (event.do in COMMANDS ? COMMANDS[event.do].outage : undefined)
+
+/** Returns whether an event takes nodes or links out of service, or with `of`, only these. */
+export function takesOut(event: ScenarioEvent, of?: 'nodes' | 'links'): boolean {
+  const outage = outageOf(event)
+  return outage !== undefined && outage.change !== 'restores' && outage.of === (of ?? outage.of)
+}
+
+/** Returns how an event changes the nodes or links that it names, if the change lasts. */
+export const changeOf = (event: ScenarioEvent) => outageOf(event)?.change
 
 /** Returns whether the protocol has the service, layer, variable, message and timer that an event needs. */
 export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {

@@ -12,6 +12,7 @@ import { FrameError, apply, decode, type Frame, type Model } from './frames'
 import type {
   Air,
   ClientMessage,
+  CommandEffect,
   EventMessage,
   History,
   Inspect,
@@ -32,10 +33,12 @@ import { Socket, type Link } from '../wire/socket'
 import { withIntervals, withNews } from './airs'
 import { Attachments } from './attachments'
 import { filledIn, type Automatic } from './automatic'
+import { changeOf } from './commands'
 import { hasShown } from './counterexample'
+import { withEffects } from './effects'
 import { divideLayers } from './measures/healing'
 import { factsOf, topicOf, type Ranked } from './measures/headline'
-import { previewEvent } from './measures/history'
+import { previewEffect } from './measures/history'
 import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState, LINK } from './model'
 import type { MessageKind, World } from './model'
@@ -70,6 +73,7 @@ export interface Listener {
 export type Selection = { node: number } | { link: number } | null
 
 const MOST_PUBLICATIONS = 60
+const MOST_EFFECTS = 2000
 const FLIGHTS = 24_000
 
 const DISCONNECTED = {
@@ -183,9 +187,16 @@ export class Run {
   readonly hunting = $derived(this.state?.hunt?.state === 'open')
   readonly #written = $derived(this.scenario?.events ?? [])
   #named = $state.raw<History['named']>({})
+  /** What the latest commands have taken out of service or restored, and which of them have changed nothing. */
+  effects = $state.raw<CommandEffect[]>([])
+  /** Kept apart, so that the faults of a storm do not renew `events`. */
+  #inVain = $state.raw<CommandEffect[]>([])
   /** The commands of the document. A command names the nodes that it has chosen, and is a note if its link is left out. */
   readonly events = $derived(
-    this.#written.map((event, k) => (this.#named[k] ? asEvent(this.#named[k]) : event)),
+    withEffects(
+      this.#written.map((event, k) => (this.#named[k] ? asEvent(this.#named[k]) : event)),
+      this.#inVain,
+    ),
   )
   readonly live = $derived(this.link.state === 'live')
   /** The number of other viewers that are known to be connected. */
@@ -303,7 +314,7 @@ export class Run {
     return (
       ends.some((node) => this.isRemoved({ node })) ||
       this.events.some(
-        (e) => e.do === 'remove-link' && e.link?.every((id) => ends.includes(this.indexOf(id))),
+        (e) => changeOf(e) === 'removes' && e.link?.every((id) => ends.includes(this.indexOf(id))),
       )
     )
   }
@@ -444,6 +455,8 @@ export class Run {
 
   private history(message: History): void {
     this.#named = message.named
+    this.effects = message.effects
+    this.#inVain = message.effects.filter(({ has_effect }) => !has_effect)
     this.attachments.restore(message.attached, this.present)
     this.measures.restore(message)
   }
@@ -521,14 +534,16 @@ export class Run {
     for (const viewer of this.viewers) viewer.forget?.()
   }
 
-  private receiveEvent({ index, by, event: plain, named }: EventMessage): void {
+  private receiveEvent({ index, by, event: plain, named, effect }: EventMessage): void {
     const event = asEvent(named ?? plain)
     if (named && index !== null) this.#named = { ...this.#named, [index]: named }
+    if (effect) this.effects = [...this.effects.slice(1 - MOST_EFFECTS), effect]
+    if (effect?.has_effect === false && effect.index !== null) this.#inVain = [...this.#inVain, effect]
     if (by === 'owner' && index !== null) {
       const known = this.events[index]
       this.setEvents(this.#written.toSpliced(index, known && same(known, event) ? 1 : 0, asEvent(plain)))
     }
-    previewEvent(this.model.state, event, this)
+    if (effect) previewEffect(this.model.state, effect, this)
     this.measures.addEvent(event, by === 'scenario')
   }
 

@@ -45,6 +45,8 @@ export interface ScenarioEvent {
   text?: string
   fault?: 'one-way-link' | 'silent-node' | 'wrong-table'
   where?: string[]
+  /** No field of a document. `Run.events` sets it if the command has changed nothing. */
+  has_effect?: false
 }
 
 export interface Topology {

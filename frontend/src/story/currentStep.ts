@@ -1,4 +1,5 @@
 /** Words the story's second statement: the step that is running and its nodes, or that all nodes are correct. */
+import { changeOf } from '../run/commands'
 import { isWrong } from '../run/measures/headline'
 import { layerOf } from '../run/measures/healing'
 import { andList, capitalise, count, ordinal, plural } from '../util/format'
@@ -48,7 +49,9 @@ function howWrong(scene: Scene, event: LatestEvent, layer: number): string {
   const builds = (overlay: string): boolean =>
     overlay in scene.protocol.overlays && [overlay, layerOf(scene.protocol, overlay)].includes(name)
   if (builds('neighbourhood')) {
-    const isCut = !summary.stopwatch.more && commands.join() === 'fail-link'
+    const [first] = event.deeds[0]?.events ?? []
+    const isCut =
+      !summary.stopwatch.more && commands.length === 1 && first?.link && changeOf(first) === 'fails'
     return wereRight
       ? `${who} not noticed the ${isCut ? 'cut' : 'change'} yet.`
       : `${who} a wrong list of neighbours.`

@@ -45,15 +45,16 @@ it('words deeds', () => {
     { do: 'restore-all', t: 5 },
   ]
   const cut = { ...CUT, t: 1 }
+  const inVain = restoring.with(2, { ...restoring[2]!, has_effect: false })
   const clicks = ['a', 'b', 'c'].map(
     (node, k) => ({ do: 'subscribe', t: 5 + k / 10, node, channel: 'x' }) as const,
   )
   return expectWording('deeds', {
-    'everything restored, and no link was cut': clause(restoring, 0),
+    'everything restored, and no link was cut': clause(inVain, 0),
     'everything restored after a cut': clause([cut, ...restoring], 0),
     'the same after a one-way cut': clause([{ ...cut, oneway: true }, ...restoring], 0),
     'the same after a partition, by the scenario': clause([{ do: 'partition', t: 1 }, ...restoring], 4),
-    'the cut was restored before': clause([cut, { ...cut, do: 'restore-link' }, ...restoring], 0),
+    'the cut was restored before': clause([cut, { ...cut, do: 'restore-link' }, ...inVain], 0),
     'only the links restored': clause(restoring.slice(2), 0),
     'the commands of one click': clause(clicks, 0),
     'the scenario and the viewer together': clause(clicks.slice(0, 2), 1),
@@ -71,7 +72,9 @@ it('the timeline says "you" only of the viewer’s commands', () => {
   expect(labelled.map(({ label }) => label)).toEqual(['e – d fails', 'You cut e–c'])
 })
 
-it('halting mobile nodes has no effect if they are already halted', () => {
-  const events = (['halt', 'halt', 'go', 'halt'] as const).map((name, k) => ({ do: name, t: 10 * k + 10 }))
-  expect(deedsOf(events, Infinity).map(({ inVain }) => inVain)).toEqual([false, true, false, false])
+it('a deed is in vain if the engine says that none of its commands had an effect', () => {
+  const off = (t: number, node: string): ScenarioEvent => ({ do: 'fail-node', t, node })
+  const inVain = (t: number): ScenarioEvent => ({ ...off(t, 'a'), has_effect: false })
+  const deeds = deedsOf([off(10, 'a'), inVain(20), inVain(30), off(30, 'b')], Infinity)
+  expect(deeds.map((deed) => deed.inVain)).toEqual([false, true, false])
 })

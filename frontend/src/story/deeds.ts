@@ -5,7 +5,6 @@ import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { inWords } from '../run/topics'
 import type { OwnMark } from '../state/openPanels.svelte'
 import { capitalise, isAmbiguous, plural } from '../util/format'
-import { followFailures } from './inVain'
 import { nodeList, nodeWords, plainText, say, type Name, type Words } from './words'
 
 /** A command, or several that were given together, such as sixteen subscriptions. */
@@ -81,7 +80,9 @@ const MOST_CLAUSES = 3
 function areAlike(a: ScenarioEvent, b: ScenarioEvent): boolean {
   const target = a.link ? 'link' : a.id ? 'id' : 'node'
   const rest = (event: ScenarioEvent): string =>
-    a.do === 'corrupt' ? '' : JSON.stringify({ ...event, t: 0, x: 0, y: 0, [target]: 0 })
+    a.do === 'corrupt'
+      ? ''
+      : JSON.stringify({ ...event, t: 0, x: 0, y: 0, [target]: 0, has_effect: undefined })
   const isSingle = (event: ScenarioEvent): boolean => event[target] !== undefined && event.node !== '*'
   return a.do === b.do && isSingle(a) && isSingle(b) && rest(a) === rest(b)
 }
@@ -106,12 +107,11 @@ export function deedsOf(events: readonly ScenarioEvent[], firstOwn: number): Dee
     }))
     .filter(({ effect }) => effect !== 'none')
     .toSorted((a, b) => a.t - b.t)
-  const isInVain = followFailures()
   const published = events.findLastIndex((event, index) => index >= firstOwn && event.do === 'publish')
   for (const { event, index, t, own, effect } of changes) {
     const [last, inVain, followsPublishing] = [
       deeds.at(-1),
-      isInVain(event),
+      event.has_effect === false,
       published >= 0 && index > published,
     ]
     if (last?.own === own && t - last.from <= (own ? TOGETHER_S : 0) && belongsTo(last.events[0], event)) {

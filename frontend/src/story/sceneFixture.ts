@@ -3,6 +3,7 @@ import { episodeOf } from '../repair/episode'
 import { hasChart } from '../repair/hasRepair'
 import { periodOf } from '../repair/misses'
 import { deliveriesFrom } from '../repair/missesFixture'
+import { withEffects } from '../run/effects'
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, topicOf, type Facts } from '../run/measures/headline'
@@ -15,6 +16,7 @@ import { columnOf, createCurves, createFlights, createState, FLAG } from '../run
 import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
 import type {
+  CommandEffect,
   Outlook,
   Protocol,
   Publication,
@@ -171,6 +173,7 @@ export interface Moment {
   state: Partial<RunState>
   publications?: Publication[]
   reached?: Reached
+  effects?: CommandEffect[]
   routes?: Routes
 }
 
@@ -184,7 +187,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   for (const [time, wrong] of samples) if (time <= t) addSample(curves, time, Int32Array.from(wrong))
   Object.assign(state.healing, divideLayers(layers, protocol))
   const names = { name: (id: string) => id, indexOf: () => -1 }
-  const events = scenario.events ?? []
+  const events = withEffects(scenario.events ?? [], moment.effects ?? [])
   const watch = readingOf(moment.state.recovery?.reading, events, names)
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol, [], watch)

@@ -14,6 +14,10 @@ export const COMMANDS = {
     ],
     "symbol": "cross",
     "effect": "fault",
+    "outage": {
+      "of": "nodes",
+      "change": "fails"
+    },
     "fields": [
       "node",
       "nodes"
@@ -37,6 +41,10 @@ export const COMMANDS = {
     ],
     "symbol": "restore",
     "effect": "repair",
+    "outage": {
+      "of": "nodes",
+      "change": "restores"
+    },
     "fields": [
       "node",
       "nodes"
@@ -204,6 +212,10 @@ export const COMMANDS = {
     "many": "links are added",
     "symbol": "join",
     "effect": "change",
+    "outage": {
+      "of": "links",
+      "change": "restores"
+    },
     "fields": [
       "link"
     ],
@@ -245,6 +257,10 @@ export const COMMANDS = {
     "many": "nodes are removed",
     "symbol": "cross",
     "effect": "fault",
+    "outage": {
+      "of": "nodes",
+      "change": "removes"
+    },
     "fields": [
       "node"
     ],
@@ -263,6 +279,10 @@ export const COMMANDS = {
     "many": "links fail",
     "symbol": "cross",
     "effect": "fault",
+    "outage": {
+      "of": "links",
+      "change": "fails"
+    },
     "fields": [
       "link",
       "oneway"
@@ -282,6 +302,10 @@ export const COMMANDS = {
     "many": "links work again",
     "symbol": "restore",
     "effect": "repair",
+    "outage": {
+      "of": "links",
+      "change": "restores"
+    },
     "fields": [
       "link",
       "oneway"
@@ -301,6 +325,10 @@ export const COMMANDS = {
     "many": "links are removed",
     "symbol": "cross",
     "effect": "fault",
+    "outage": {
+      "of": "links",
+      "change": "removes"
+    },
     "fields": [
       "link"
     ],
@@ -319,6 +347,10 @@ export const COMMANDS = {
     "many": "cuts",
     "symbol": "cross",
     "effect": "fault",
+    "outage": {
+      "of": "links",
+      "change": "fails"
+    },
     "fields": [
       "nodes"
     ],
@@ -332,6 +364,10 @@ export const COMMANDS = {
     "many": "repairs of all links",
     "symbol": "restore",
     "effect": "repair",
+    "outage": {
+      "of": "links",
+      "change": "restores"
+    },
     "fields": [],
     "menu": null
   },

@@ -404,6 +404,19 @@ export interface Command {
   seq?: number | null;
 }
 
+/** What an executed command has done, if it has an `outage` or has changed nothing. */
+export interface CommandEffect {
+  /** its index in the scenario's events; null: it was generated */
+  index: number | null;
+  t: number;
+  /** false: it has changed nothing for the working nodes */
+  has_effect: boolean;
+  /** null: it has no `outage` */
+  change: 'fails' | 'restores' | 'removes' | null;
+  /** each a node as [id], or a direction of a link as [sender, receiver] */
+  targets: string[][];
+}
+
 /** Simulate exactly these runs alongside the session's own run. */
 export interface Compare {
   type: 'compare';
@@ -680,6 +693,8 @@ export interface EventMessage {
   by: 'owner' | 'scenario' | 'event' | 'workload';
   /** the command with the ids of its nodes, if it has chosen up to eight nodes; or the note that replaces it, if the radio leaves out its link */
   named: Record<string, unknown> | null;
+  /** missing if the command has an effect, but no `outage` */
+  effect?: CommandEffect | null;
 }
 
 /** A scenario to start from, or a sweep. */
@@ -1108,6 +1123,8 @@ export interface History {
   log: (SendLine | ReceiveLine | LossLine | DeliveryLine | LayerLine | PublicationLine | CompletionLine)[];
   /** by index: the scenario's events that have chosen nodes or become notes, as in `event` */
   named: Record<string, Record<string, unknown>>;
+  /** of the latest commands, as in `event` */
+  effects: CommandEffect[];
 }
 
 /** The hunt for the latest hidden fault. While it is open, frames show neither the fault nor which nodes are wrong. */

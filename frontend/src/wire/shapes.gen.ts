@@ -74,6 +74,8 @@ export const SHAPES = {
 
   Command: {"type": {"is": ["command"]}, "ref": "number", "event": {"map": "unknown"}, "seq": {"any": ["number", "null"]}},
 
+  CommandEffect: {"index": {"any": ["number", "null"]}, "t": "number", "has_effect": "boolean", "change": {"any": [{"is": ["fails", "restores", "removes"]}, "null"]}, "targets": {"list": {"list": "string"}}},
+
   Compare: {"type": {"is": ["compare"]}, "ref": "number", "runs": {"list": {"map": "unknown"}}},
 
   Compared: {"type": {"is": ["compared"]}, "runs": {"list": "ComparedInfo"}},
@@ -126,7 +128,7 @@ export const SHAPES = {
 
   ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string", "kind": {"any": ["undefined", {"any": [{"is": ["plug-in", "no-such-publication"]}, "null"]}]}, "searched": {"any": ["undefined", {"any": ["Searched", "null"]}]}},
 
-  EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}, "named": {"any": [{"map": "unknown"}, "null"]}},
+  EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "effect": {"any": ["undefined", {"any": ["CommandEffect", "null"]}]}},
 
   Example: {"name": "string", "title": "string", "summary": "string", "is_sweep": "boolean"},
 
@@ -182,7 +184,7 @@ export const SHAPES = {
 
   Hello: {"type": {"is": ["hello"]}, "v": "number", "token": {"any": ["string", "null"]}, "pieces": "boolean", "air": "boolean", "client": {"any": ["string", "null"]}},
 
-  History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "named": {"map": {"map": "unknown"}}},
+  History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "named": {"map": {"map": "unknown"}}, "effects": {"list": "CommandEffect"}},
 
   Hunt: {"t": "number", "state": {"is": ["open", "found", "given up"]}, "guesses": "number", "latest": {"list": "string"}, "close": "boolean"},
 

@@ -8,6 +8,7 @@ import random
 import sys
 
 from backend.live.streaming.run_status import outlook_of, recovery
+from backend.live.timeline.history import effects
 from engine.registry import BUILT_IN, describe
 from engine.run import views
 from engine.run.run import Run
@@ -84,6 +85,7 @@ def moment(run):
         "t": run.now,
         "ids": run.network.ids,
         "columns": views.node_columns(run.simulation),
+        "effects": [effect.model_dump() for effect in effects(run)],
         "state": {
             "outlook": outlook and outlook.model_dump(),
             "recovery": recovery(run).model_dump(),

@@ -104,6 +104,7 @@ def case(title, document, seconds):
                     "measured_at": measured_at(run),
                 },
                 "publications": [publication(run, p).model_dump() for p in run.publications],
+                "effects": [effect.model_dump() for effect in history.effects(run)],
                 "reached": history.reached(run).model_dump(),
             }
         )

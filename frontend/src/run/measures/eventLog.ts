@@ -4,7 +4,7 @@ import type { Glyph } from '../symbols'
 import { called, plural } from '../../util/format'
 import { sortBy } from '../../util/lists'
 import type { LossLine, Protocol, Publication } from '../../wire/messages.gen'
-import { COMMANDS, titleWithNouns } from '../commands'
+import { changeOf, COMMANDS, takesOut, titleWithNouns } from '../commands'
 import type { ScenarioEvent } from '../scenario'
 import { lossReasons } from './losses'
 import { reachedText, sendsText, soFar } from './outcome'
@@ -28,15 +28,15 @@ function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Name
   const { reason: name, text = '' } = lossReasons[reason] ?? {}
   const [from, to] = [world.ids[sender], world.ids[node]]
   const isAboutIt = (event: ScenarioEvent): boolean =>
-    event.do === 'remove-node'
+    changeOf(event) === 'removes' && !event.link
       ? event.node === to || (name === 'dead-link' && event.node === from)
       : name === 'dead-link' &&
-        ['remove-link', 'add-link'].includes(event.do) &&
+        (changeOf(event) === 'removes' || event.do === 'add-link') &&
         event.link?.every((id) => id === from || id === to) === true
   const latest = sortBy(events.filter(isAboutIt), (event) => event.t ?? 0).findLast(
     (event) => (event.t ?? 0) <= t,
   )
-  return latest && latest.do !== 'add-link' ? text.replace('failed', 'removed') : text
+  return latest && takesOut(latest) ? text.replace('failed', 'removed') : text
 }
 
 /** Returns the text of a log line. */

@@ -1,4 +1,5 @@
 /** Turns a run's events into causes, marks of the timeline and previews. */
+import type { CommandEffect } from '../../wire/messages.gen'
 import { effectOf, marks, sentenceWithNouns } from '../commands'
 import { FLAG } from '../model'
 import type { Effect, Mark, State } from '../model'
@@ -42,11 +43,16 @@ export const marksUntil = (events: readonly ScenarioEvent[], until: number, name
  *
  * The event arrives earlier than the frame, and a click should show at once.
  */
-export function previewEvent(state: State, event: ScenarioEvent, names: Pick<Names, 'indexOf'>): void {
-  if (event.do !== 'fail-node' && event.do !== 'restore-node') return
-  const node = names.indexOf(event.node ?? '')
-  if (node < 0) return
-  const flags = state.flags[node] ?? 0
-  state.flags[node] = event.do === 'fail-node' ? flags & ~FLAG.alive : flags | FLAG.alive
-  state.version++
+export function previewEffect(
+  state: State,
+  { change, targets }: Pick<CommandEffect, 'change' | 'targets'>,
+  names: Pick<Names, 'indexOf'>,
+): void {
+  for (const [id = '', other] of targets) {
+    const node = other === undefined ? names.indexOf(id) : -1
+    if (node < 0) continue
+    const flags = state.flags[node] ?? 0
+    state.flags[node] = change === 'restores' ? flags | FLAG.alive : flags & ~FLAG.alive
+    state.version++
+  }
 }

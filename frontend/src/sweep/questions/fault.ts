@@ -1,6 +1,6 @@
 /** Chooses the fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
 import { sortBy } from '../../util/lists'
-import { COMMANDS, effectOf, eventTitle, fits, sentenceWithNouns } from '../../run/commands'
+import { COMMANDS, effectOf, eventTitle, fits, sentenceWithNouns, takesOut } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
 import { count, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
@@ -33,10 +33,9 @@ export const RANDOM_FAILURE: Fault = {
   notes: [],
 }
 
-const DAMAGE: readonly CommandName[] = ['fail-node', 'fail-link', 'remove-node', 'remove-link', 'partition']
 const CHANGES: readonly CommandName[] = ['add-node', 'add-link', 'move-node', 'attach']
-/** Faults that come to an end and mean the same to every protocol. */
-const REPEATABLE: readonly CommandName[] = [...DAMAGE, 'corrupt', 'loss-burst', 'storm']
+/** Besides lasting failures, these faults come to an end and mean the same to every protocol. */
+const REPEATABLE: readonly CommandName[] = ['corrupt', 'loss-burst', 'storm']
 /** Faults that make links come and go. */
 const FLAPPING: readonly CommandName[] = ['loss-burst', 'storm']
 const LONGEST_S = 60
@@ -75,7 +74,9 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
   const all = inOrder(scenario.events)
   const end = all.findIndex(reshapes)
   const events = end < 0 ? all : all.slice(0, end + 1)
-  const faults = events.filter((event) => REPEATABLE.includes(event.do) && effectOf(event) === 'fault')
+  const faults = events.filter(
+    (event) => (takesOut(event) || REPEATABLE.includes(event.do)) && effectOf(event) === 'fault',
+  )
   const last = faults.findLast((event) => time(event) <= now) ?? faults[0]
   if (!last) {
     const lacks = all.some((event) => effectOf(event) === 'fault')
@@ -86,7 +87,7 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
   const together = faults.filter((event) => time(event) === time(last))
   const before = events
     .slice(0, events.indexOf(together[0] ?? last))
-    .filter((e) => [...DAMAGE, ...CHANGES].includes(e.do) || (effectOf(e) === 'repair' && !('loss' in e)))
+    .filter((e) => takesOut(e) || CHANGES.includes(e.do) || (effectOf(e) === 'repair' && !('loss' in e)))
   // The variables of one protocol mean nothing to another protocol.
   const specific = (event: ScenarioEvent): boolean =>
     event.field !== undefined || protocols.some((protocol) => !fits(event, protocol))

@@ -1,4 +1,5 @@
 /** Illustrates what a ready question varies. The pictures contain no results, and need no simulation. */
+import { takesOut } from '../../run/commands'
 import type { World } from '../../run/model'
 import type { ScenarioEvent } from '../../run/scenario'
 import { hopsFrom, peersOf } from '../../util/hops'
@@ -69,11 +70,8 @@ function longRoute({ links, symbols, cut = [] }: Picture, start: number): number
   return route
 }
 
-const SYMBOLS: Partial<Record<ScenarioEvent['do'], Picture['symbols'][number]>> = {
-  'fail-node': 'failed',
-  'remove-node': 'failed',
-  corrupt: 'wrong',
-}
+const symbolOf = (fault: ScenarioEvent): Picture['symbols'][number] | null =>
+  takesOut(fault, 'nodes') ? 'failed' : fault.do === 'corrupt' ? 'wrong' : null
 
 /**
  * Draws the nodes and links that the faults name, or else a publication that gets halfway along a long route, where a
@@ -91,14 +89,14 @@ function markFaults(picture: Picture, faults: readonly ScenarioEvent[], ids: rea
     .filter((ends) => ends.length === 2)
     .flat()
   const struck = faults.flatMap((fault) => {
-    const symbol = SYMBOLS[fault.do]
+    const symbol = symbolOf(fault)
     return symbol ? indices(fault.node ?? fault.nodes).map((v) => ({ v, symbol })) : []
   })
   const place = picture.cut[0] ?? struck[0]?.v
   let reached: number[]
   if (place === undefined) {
     const route = longRoute(picture, picture.links[0] ?? 0)
-    const symbol = faults[0] && SYMBOLS[faults[0].do]
+    const symbol = faults[0] && symbolOf(faults[0])
     reached = route.slice(0, Math.ceil(route.length / 2))
     symbols[route.at(-1)!] = symbol ? 'subscriber' : 'missed'
     if (symbol && reached.length > 1) struck.push({ v: reached.pop()!, symbol })

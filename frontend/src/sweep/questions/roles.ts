@@ -2,6 +2,7 @@
  * Decides which nodes publish and subscribe in the runs of a question. The run's own channels and filters are kept,
  * because they decide which nodes store a subscription, and so what a fault destroys.
  */
+import { changeOf } from '../../run/commands'
 import { radioFacts } from '../../run/scenario'
 import type { NodeChoice, Scenario, ScenarioEvent } from '../../run/scenario'
 import { count, plural } from '../../util/format'
@@ -49,7 +50,7 @@ export function rolesOf(
       note: 'Random nodes publish and subscribe, because the nodes of this run come and go.',
     }
   // The question has its own timeline, in which nodes that joined or left the run may not exist.
-  const transient = new Set(events.flatMap((e) => e.id ?? (e.do === 'remove-node' ? (e.node ?? []) : [])))
+  const transient = new Set(events.flatMap((e) => e.id ?? (changeOf(e) === 'removes' ? (e.node ?? []) : [])))
   const requests = events.filter((e) => ['subscribe', 'unsubscribe', 'publish'].includes(e.do))
   const usable = requests.filter(({ node = '' }) => !transient.has(node))
   const then = subscriptionsAfter(usable.filter(({ t = 0 }) => t <= at))
