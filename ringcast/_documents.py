@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import os
-import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
 from backend import examples
 from backend.inputs.files import read_file
+from backend.inputs.links import is_link, read_link
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.plugins.loaded_source import changed_files
 from engine.plugins.parts import own_functions
-from engine.run import sharing
-from engine.scenario import share_link
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 from ringcast._axes import base_and_axes
@@ -41,7 +39,6 @@ class Frame(Protocol):
 
 
 Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any] | Frame"
-LINK = re.compile(r"\s*(https?://|#|s\d+\.[\w-]{12})")
 
 
 class Request(NamedTuple):
@@ -101,12 +98,9 @@ def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float |
     """Return the fields of a scenario source, and the end of the run if the source is its share link or its report."""
     if is_graph(source) or is_table(source):
         return {"topology": source}, None
-    if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
-        shared = share_link.decode(source)
-        sharing.require_plugins(shared)
-        if note := sharing.differences(shared):
-            warn(note)
-        return as_document(shared.scenario), shared.end_s if shared.digest else None
+    if isinstance(source, str) and is_link(source):
+        scenario, end_s = read_link(source, warn)
+        return as_document(scenario), end_s
     return scenario_in(_document(source, what, examples.ORDER, examples.scenario))
 
 

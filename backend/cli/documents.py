@@ -2,7 +2,6 @@
 
 import argparse
 import json
-import re
 import sys
 from collections.abc import Iterable
 from typing import Any
@@ -121,19 +120,14 @@ def list_formats() -> None:
 def _unlink(args: argparse.Namespace) -> int:
     """Run `ringcast unlink`: print the scenario in a share link."""
     from backend.http import share_links
+    from backend.inputs.links import unescaped
 
     text = text_of(read_file("-", MAX_DOCUMENT), "standard input") if args.fragment == "-" else args.fragment
-    link = share_links.unlink(_unescaped(text.strip()))
+    link = share_links.unlink(unescaped(text.strip()))
     _dump(link.scenario)
     if link.note is not None:
         print(f"ringcast: {link.note}", file=sys.stderr)
     return 0
-
-
-def _unescaped(link: str) -> str:
-    """Restore the `#`, `&` and `=` of a link that a chat program has escaped, once or several times."""
-    escaped = "26|3D" if "#" in link else r"26|3D|23(?=[sc]\d+\.)"
-    return re.sub(f"%(?:25)*({escaped})", lambda found: chr(int(found[1], 16)), link, flags=re.IGNORECASE)
 
 
 def _protocols(args: argparse.Namespace) -> int:

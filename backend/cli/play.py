@@ -25,6 +25,7 @@ from backend.headless.unwatched import start_run
 from backend.inputs.files import open_output, read_file
 from backend.inputs.input_options import FileFlag, Given, add_options, by_file, lists_formats
 from backend.inputs.inputs import Input, load_movements, load_network, without_offer
+from backend.inputs.links import is_link, read_link
 from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
@@ -50,7 +51,9 @@ from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
-_FILE_HELP = "a scenario document or a run report (- for standard input), or the name of an example"
+_FILE_HELP = (
+    "a scenario document, a run report or a share link (- for standard input), or the name of an example"
+)
 _EXAMPLES = f"The examples are {', '.join(examples.ORDER)}."
 _EXAMPLES_IN_HELP = {
     "epilog": textwrap.fill(_EXAMPLES, 78, break_on_hyphens=False),
@@ -278,7 +281,7 @@ def read_scenario(
 ) -> tuple[Scenario, float | None]:
     """Read the scenario file or example `name`, and replace the given parts of it. Without a name, propose a scenario.
 
-    If the file is a report, the end of its run is returned too.
+    For a report or a share link, the end of its run is returned too.
     """
     files = {
         field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
@@ -317,17 +320,25 @@ def read_scenario(
 
 
 def _read_document(name: str) -> tuple[Scenario, float | None]:
-    """Read the scenario in the file of this name, on standard input, or in the example of this name."""
+    """Read the scenario in the file of this name, on standard input, in the example of this name, or in a link."""
+    if is_link(name):
+        return read_link(name, _print_note)
     if _is_example(name):
         return load_scenario(examples.scenario(name), name), None
     _refuse_unknown(name)
     source_name = "standard input" if name == "-" else name
     text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
     print_notes([note] if note else [])
+    if name == "-" and is_link(text):  # a link can be too long for a command line
+        return read_link(text, _print_note)
     with hiding_secrets(text):
         document, end_s = scenario_in(parse_json(text, source_name))
         # Any other JSON value is loaded from its text, because a string would be parsed again.
         return load_scenario(document if isinstance(document, dict) else text, source_name), end_s
+
+
+def _print_note(note: str) -> None:
+    print_notes([note])
 
 
 def _settings(text: str, option: str, key: str) -> Any:

@@ -7,6 +7,7 @@ import sys
 from argparse import Namespace
 
 from backend.cli.summary import Row
+from backend.inputs.links import is_link
 from engine.core.errors import ScenarioError
 
 _WEB_UI = "http://127.0.0.1:8000/#"
@@ -43,12 +44,13 @@ def next_steps(args: Namespace) -> list[Row]:
         f"written to {args.report}" if args.report else "add --report FILE, or --json, for the full report"
     )
     plugins = [word for file in args.plugin for word in ("--plugin", _as_argument(str(file)))]
-    serve = (
-        f"start `{_command('serve', *plugins)}`, and open {_WEB_UI} followed by the output of this command:"
-    )
+    start = f"start `{_command('serve', *plugins)}`, and open {_WEB_UI}"
+    serve = f"{start} followed by the output of this command:"
     # `link` takes only a scenario, so it cannot repeat a run whose parts came from options or from standard input.
     if args.file in (None, "-") or any((args.topology, args.mobility, args.protocol, args.radio)):
         file, serve = "FILE", f'save the report\'s "scenario" as FILE, {serve}'
+    elif is_link(args.file) and not args.until:
+        return [Row("Report", report), Row("Browser", f"{start} followed by the part of the link after #")]
     else:
         file = _as_argument(args.file)
     until = ["--until", str(args.until).removesuffix(".0")] if args.until else []

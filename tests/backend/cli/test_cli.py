@@ -249,6 +249,30 @@ def test_unlink_decodes_a_share_link_back_to_the_scenario_that_link_encoded(
     assert call("link", document, "--until", "1", "--question", "two\nlines")[0] == 2
 
 
+@pytest.mark.parametrize(
+    "form",
+    ["{}", "#{}", "http://localhost:8000/#{}&view=ring", "file:///ringcast.html#{}", "https://x/%23{}", "-"],
+)
+def test_run_simulates_a_share_link_until_its_end(call: Call, document: str, form: str) -> None:
+    fragment = call("link", document, "--until", "3")[1]
+    code, out, err = call("run", form.format(fragment.strip()), stdin=fragment.encode())
+    report = json.loads(out)
+    assert (code, report["digest"], report["end_s"]) == (0, share_link.decode(fragment).digest, 3), err
+
+
+@pytest.mark.parametrize(
+    ("link", "problem"),
+    [
+        ("c1.AAAAAAAAAAAAAAAA.s1.AAAA", "this link has code, which only a browser runs"),
+        ("http://localhost:8000/#c1.AAAA", "this link has code, which only a browser runs"),
+        ("s1.AAAAAAAAAAAAAAAA", "cut or altered"),
+        ("http://localhost:8000/s/AAAAAAAAAAAAAAAA", "not a share link"),
+    ],
+)
+def test_run_refuses_a_link_with_code_or_without_a_whole_run(call: Call, link: str, problem: str) -> None:
+    assert problem in mistake(call("run", link))
+
+
 def test_the_topology_command_prints_statistics_or_converts_the_network(call: Call, tmp_path: Path) -> None:
     code, out, err = call("topology", "leipzig")
     assert (code, err) == (0, "")
