@@ -1,9 +1,9 @@
 /** Tests jumping and seeking in the past of a run. */
 
 import { describe, expect, it } from 'vitest'
+import { marks } from './commands'
 import { addSample } from './frames'
 import { createCurves } from './model'
-import type { Mark } from './model'
 import { Seeking, neighbour, rightSince, timesOf } from './past'
 
 describe('neighbour', () => {
@@ -25,12 +25,16 @@ describe('timesOf', () => {
     expect(timesOf('publication', [], publications)).toEqual([5, 6, 7])
   })
 
-  it('counts faults, not their repairs', () => {
-    const marks = [
-      { t: 1, effect: 'fault' },
-      { t: 2, effect: 'repair' },
-    ] as Mark[]
-    expect(timesOf('fault', marks, publications)).toEqual([1])
+  it('counts the commands that begin the recovery from a fault, such as switching a node on', () => {
+    const names = ['subscribe', 'fail-node', 'publish', 'restore-node', 'unsubscribe', 'move-node'] as const
+    const events = names.map((name, t) => ({ do: name, t, node: 'a' }))
+    expect(
+      timesOf(
+        'fault',
+        marks(events, String, () => 0),
+        publications,
+      ),
+    ).toEqual([1, 3, 5])
   })
 })
 

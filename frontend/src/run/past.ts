@@ -11,13 +11,17 @@ export function neighbour(times: readonly number[], t: number, way: -1 | 1): num
   return found ?? null
 }
 
+/** As in the story and the report, every change but a subscription or its end begins the recovery from a fault. */
+const isFault = ({ effect, symbol }: Mark): boolean =>
+  effect !== 'none' && symbol !== 'sub' && symbol !== 'unsub'
+
 /** Returns the ascending times of all faults, publications or missed publications. */
 export function timesOf(
   target: Target,
   marks: readonly Mark[],
   publications: { t: number[]; missed: number[] },
 ): number[] {
-  if (target === 'fault') return marks.filter((mark) => mark.effect === 'fault').map((mark) => mark.t)
+  if (target === 'fault') return marks.filter(isFault).map((mark) => mark.t)
   const { t, missed } = publications
   return target === 'publication' ? t : t.filter((_, i) => missed[i])
 }
