@@ -51,17 +51,7 @@
     if (picked.message && (picked.message.shown !== shown || !shown.welcomed)) picked.releaseMessage(false)
   })
   onDestroy(() => picked.releaseMessage(false))
-
-  /** The first fault moves the heading down, so the second half of a double click on the card would hit the story. */
-  let beganOnCard = false
-  function guard(e: MouseEvent): void {
-    const isOnCard = e.target instanceof Element && e.target.closest('.card') !== null
-    if (e.detail < 2) beganOnCard = isOnCard
-    else if (beganOnCard && !isOnCard) e.stopPropagation()
-  }
 </script>
-
-<svelte:window onclickcapture={guard} />
 
 {#if said && heading}<p class="heading said"><PreviewSentence {said} /></p>{/if}
 <div

@@ -75,9 +75,7 @@
       onpointerleave={() => item.aim?.(false)}
       onfocus={(e) => e.currentTarget.matches(':focus-visible') && item.aim?.(true)}
       onfocusout={() => queueMicrotask(() => item.aim?.(false))}
-      onclick={(e) => {
-        // The main button turns into its opposite, so the second half of a double click would undo the first.
-        if (item.main && e.detail > 1) return
+      onclick={() => {
         item.aim?.(false)
         leave()
         item.run()

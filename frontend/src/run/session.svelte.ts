@@ -24,6 +24,8 @@ import type { Summary } from './measures/summary'
 import type { Curves, Mark } from './model'
 import { isDropped, keepDropped, keepPoll, reopening } from './ownPoll'
 import { OwnVote } from './ownVote.svelte'
+import { effectOf } from './commands'
+import { once } from './oneCommand'
 import { PendingCommands, type Outcome } from './pendingCommands'
 import { PresenterMap } from './presenterMap.svelte'
 import { ReplayClock } from './replay'
@@ -230,7 +232,9 @@ class Session {
   /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */
   async command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
     const sentAt = performance.now()
-    const outcome = await this.edit((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
+    const send = (): Promise<Outcome> =>
+      this.edit((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
+    const outcome = await (effectOf(event) === 'none' ? send() : once({ event, seq }, send))
     if (!outcome.ok) return outcome
     this.commandSentAt = sentAt
     this.commandsGiven++
