@@ -5,6 +5,7 @@ from math import ceil, log
 from typing import Any, NamedTuple
 
 from backend.choices.answers import Chosen, WayOut
+from backend.live.tracks.size_limits import ProtocolLimit
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.written import written
@@ -31,12 +32,13 @@ NOT_MEASURED = "this network has no measured link qualities"
 
 class Remedy(NamedTuple):
     """A change to the fields of a refused scenario that lets it start. `reason` is empty if the refusal is plain enough.
-    `phrase` follows the word "Start" on the button.
+    `phrase` follows the word "Start" on the button. A combined remedy has the phrases of its `parts` too.
     """
 
     reason: str
     phrase: str
     change: dict[str, Any]
+    parts: tuple[str, ...] = ()
 
 
 WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
@@ -49,7 +51,8 @@ def changed(document: dict[str, Any], change: dict[str, Any]) -> dict[str, Any]:
 
 def combined(remedies: list[Remedy]) -> Remedy:
     """Return the remedy that applies all of these."""
-    return Remedy("", _phrase(remedies), {name: x for r in remedies for name, x in r.change.items()})
+    change = {name: x for r in remedies for name, x in r.change.items()}
+    return Remedy("", _phrase(remedies), change, _parts(remedies))
 
 
 def sample_traffic(spec: ProtocolSpec, nodes: int) -> dict[str, Any] | None:
@@ -87,7 +90,11 @@ def offered(remedies: list[Remedy], change: dict[str, Any]) -> WayOut:
 
 
 def _phrase(remedies: list[Remedy]) -> str:
-    return " and ".join(dict.fromkeys(part for remedy in remedies for part in remedy.phrase.split(" and ")))
+    return " and ".join(_parts(remedies))
+
+
+def _parts(remedies: list[Remedy]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(part for remedy in remedies for part in remedy.parts or (remedy.phrase,)))
 
 
 def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
@@ -213,8 +220,7 @@ def _with_plain_radio(reason: str, scenario: Scenario) -> Remedy:
 def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy:
     """Return the remedy for a network that is too large: a protocol that scales, or a smaller network."""
     spec, scalable = protocol(scenario.protocol.name), protocol(PROTOCOL)
-    # An error that begins with the protocol's title is about a limit of that protocol, so another protocol may help.
-    is_about_protocol = error.problem.startswith(spec.title)
+    is_about_protocol = isinstance(error, ProtocolLimit)
     reason = _sentence(error) if is_about_protocol else f"{_sentence(error)} Choose {error.allowed}."
     if is_about_protocol and chosen == "network" and spec is not scalable:
         return Remedy(reason, f"with {scalable.title}", {"protocol": {"name": scalable.name}})

@@ -23,6 +23,10 @@ MOST_ENTRIES = 5_000_000
 """The size limit of a field with an entry for each neighbour and each node. Changing more entries takes over 0.25 s."""
 
 
+class ProtocolLimit(ScenarioError):
+    """The network is too large for this protocol, so another protocol may help."""
+
+
 def most_nodes(spec: ProtocolSpec, settings: Settings) -> int:
     """Return the largest number of nodes that a session with this protocol may have."""
     return min(settings.max_nodes, settings.max_nodes_pairwise) if _pairwise(spec) else settings.max_nodes
@@ -99,7 +103,7 @@ def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:
     has_table_per_neighbour = any({"slot", "node"} <= set(field.axes) for _, field in columns(spec))
     most = MOST_ENTRIES // (2 * nodes)
     if has_table_per_neighbour and links > most:
-        raise ScenarioError(
+        raise ProtocolLimit(
             "topology",
             links,
             f"at most {most:,} links between {nodes:,} nodes, another protocol, or a sweep, which may be larger",
@@ -115,7 +119,7 @@ def _check(nodes: int, spec: ProtocolSpec, settings: Settings) -> None:
     # The message depends on whether the server's general limit or the lower limit for this protocol applies.
     if most == settings.max_nodes:
         raise ScenarioError("topology", nodes, f"at most {most:,} nodes on this server", "too many nodes")
-    raise ScenarioError(
+    raise ProtocolLimit(
         "topology",
         nodes,
         f"at most {most:,} nodes, another protocol, or a sweep, which may be larger",

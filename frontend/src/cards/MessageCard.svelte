@@ -105,9 +105,7 @@
         ]
       : [],
   )
-  const note = $derived(
-    row ? arrivalText(row.due, run.state?.t ?? 0).replace(/^in /, row.held ? 'held for ' : 'due in ') : '',
-  )
+  const note = $derived(row ? arrivalText(row.due, run.state?.t ?? 0, row.held ? 'held for' : 'due in') : '')
 </script>
 
 <Card {...layout} title="{name} {route}" {note} {first} {second}>

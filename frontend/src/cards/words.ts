@@ -27,6 +27,7 @@ export const inOneLine = ({ note, sentence }: Words): string =>
   note ? `${capitalise(note)}. ${sentence}` : sentence
 
 const MOST_LISTED = 3
+const FORWARDS = 'forwards'
 const SELF_APPOINTED = 'considers itself the root'
 
 /** Whether the run's protocol builds a structure, such as "ring" or "tree". */
@@ -160,7 +161,8 @@ function activityOf(v: number, shown: Described): string {
     return `subscribes to ${channels.length > 1 ? plural(channels.length, 'channel') : channels[0]}`
   }
   if (hasFlag(shown.model, v, FLAG.publisher)) return 'publishes'
-  return publishes(shown) && !kindOf(v, shown).startsWith('a client') ? 'forwards' : ''
+  const isClient = builds(shown, 'brokers') ? state.broker[v] !== v : isAttached(v, shown)
+  return publishes(shown) && !isClient ? FORWARDS : ''
 }
 
 function neighboursText(v: number, shown: Described): string {
@@ -194,8 +196,8 @@ export function nodeWords(v: number, shown: Described): Words {
   // A client reaches the network through its router, and has no links of its own.
   if (isAttached(v, shown)) return { note, sentence: `It ${activity || 'has no subscription'}.` }
   const neighbours = neighboursText(v, shown)
-  const isAlone = neighbours === 'no neighbours'
-  const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
+  const isAlone = !peersOf(v, shown).some(({ heard }) => heard)
+  const does = activity && !(isAlone && activity === FORWARDS) ? `${activity}, and ` : ''
   return {
     note,
     sentence: `It ${does}has ${neighbours}.${rootText(v, shown)}${positionText(v, shown)}${relayText(v, shown)}`,
@@ -209,7 +211,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
     return { headline: `${node} is switched off`, sentence: nodeWords(v, shown).sentence }
   const [kind, activity] = [roleOf(v, shown) || kindOf(v, shown), activityOf(v, shown)]
   const plain = kind ? `is ${kind}` : activity && !shown.protocol?.by_content ? 'only forwards' : 'works'
-  const headline = `${node} ${activity && activity !== 'forwards' ? activity : plain}`
+  const headline = `${node} ${activity && activity !== FORWARDS ? activity : plain}`
   const stale = staleNeighbours(v, shown).map((w) => nameOf(shown, w))
   const { place } = shown.model.state.healing
   let sentence = isAttached(v, shown) ? nodeWords(v, shown).sentence : `It has ${neighboursText(v, shown)}.`

@@ -19,13 +19,9 @@ export function newsOf(
   const { missed = 0, kept = 0 } = shown ? outcomeOf(shown) : {}
   if (shown && missed + kept > 0) return `reached ${reachedText(shown)}`
   if (!headline || CALM.includes(headline.topic)) return ''
-  const { topic, figure, word, detail } = headline
-  // These counts are no totals of the run, and the first clause of the detail says what they cover.
-  const [period] = detail.split(';')
-  if ((topic === 'missed' || topic === 'duplicates') && roomy)
-    return `${figure?.value} ${word.toLowerCase()} ${period}`
-  if (topic === 'missed')
-    return `${figure?.value} missed ${period?.startsWith('in the last') ? 'recently' : period}`
+  const { topic, figure, word, detail, period } = headline
+  if (period && roomy) return `${figure?.value} ${word.toLowerCase()} ${period.text}`
+  if (topic === 'missed') return `${figure?.value} missed ${period?.briefly}`
   const shared = topic === 'partitions' && sameParts ? ' in every run' : ''
   if (figure?.value) return `${figure.value} ${word.toLowerCase()}${shared}`
   return roomy ? `${word}, ${detail}` : word

@@ -6,6 +6,7 @@
   import { draft } from '../code/edit/draft.svelte'
   import { DRAFT, openFile } from '../code/openFile.svelte'
   import { rulesOf } from '../code/rules'
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { solvedEarlier } from '../state/challenge'
   import { ui } from '../state/openPanels.svelte'
@@ -31,11 +32,14 @@
   edit()
   $effect(() => {
     const own = (checking.exercise = exercise)
+    run.isExercise = true
     session.leaveCounterexample = () => {
       if (draft.origin === origin) void checking.runExercise(own, false)
     }
     return () => {
-      if (checking.exercise === own) checking.exercise = session.leaveCounterexample = null
+      if (checking.exercise !== own) return
+      checking.exercise = session.leaveCounterexample = null
+      run.isExercise = false
     }
   })
   // The editor opens at the function that the task names.

@@ -1,7 +1,7 @@
 <!-- Shows the names and current values of the lanes of the opened timeline. -->
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
-  import { WINDOW_S, windowText, type DeliveryCounts } from '../run/measures/deliveryRatio'
+  import { WINDOW_S, windowText, type DeliveryCounts, noRatioText } from '../run/measures/deliveryRatio'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
   import { countOf } from '../run/subscribers'
@@ -99,7 +99,7 @@
           run.delivery,
         )}
       </span>
-    {:else}<span class="help">{run.delivery}</span>{/if}
+    {:else}<span class="help">{noRatioText(run.delivery, run.timeScale)}</span>{/if}
   </div>
 {/if}
 {#if geometry.overview}<span class="label whole help" style={placed(geometry.overview)}>Whole run</span>{/if}

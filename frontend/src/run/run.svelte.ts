@@ -163,6 +163,8 @@ export class Run {
   )
   /** Whether the run executes edited code, in the sandbox. */
   readonly edited = $derived(isEdited(this.session))
+  /** Whether an exercise is open, which shows this run. */
+  isExercise = $state(false)
   /** Whether a message of the protocol declares that its copies serve intervals of the ring. */
   readonly hasIntervals = $derived(Boolean(this.protocol?.messages.some(({ interval }) => interval?.length)))
   /** The session shows a moment of the past. */

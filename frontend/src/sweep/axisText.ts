@@ -7,7 +7,7 @@ import { asPercent, isShare } from './dimensions'
 import { lengthOf, formatNumber, valueText } from './document'
 import type { CountAxis, PlainAxis, StepAxis, Value } from './document'
 
-export type Read = { axis: PlainAxis } | { wrong: string }
+export type Read = { axis: PlainAxis } | { wrong: string; isOutOfRange?: boolean }
 
 const NUMBER = String.raw`[-+]?(?:\d+(?:,\d{3}(?!\d))*(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?`
 const RANGE = new RegExp(
@@ -29,7 +29,7 @@ export function parseAxis(path: string, text: string, limits: NumberRange): Read
   const range = RANGE.exec(given)
   const read = range ? readRange(path, range, own) : readList(path, given, own, example)
   if ('axis' in read) return isPercent ? { axis: inShares(read.axis) } : read
-  return isShare(path) && !isPercent && read.wrong.includes('not allowed')
+  return isShare(path) && !isPercent && read.isOutOfRange
     ? { wrong: `${read.wrong}; for per cent, write ${example}` }
     : read
 }
@@ -68,8 +68,7 @@ function readList(path: string, text: string, limits: NumberRange, example: stri
   if (odd !== undefined) return { wrong: `“${odd}” is not a number; write ${example}` }
   const twice = values.find((v, i) => values.indexOf(v) !== i)
   if (twice !== undefined) return { wrong: `${formatNumber(twice)} is listed twice` }
-  const wrong = values.map((v) => rangeError(v, limits)).find(Boolean)
-  return wrong ? { wrong } : { axis: { path, values } }
+  return values.map((v) => rangeError(v, limits)).find(Boolean) ?? { axis: { path, values } }
 }
 
 function readRange(
@@ -79,7 +78,7 @@ function readRange(
 ): Read {
   const [from, to] = [numberOf(a), numberOf(b)]
   const wrong = rangeError(from, limits) ?? rangeError(to, limits)
-  if (wrong) return { wrong }
+  if (wrong) return wrong
   if (to < from)
     return { wrong: `the range is empty: ${formatNumber(from)} is more than ${formatNumber(to)}` }
   const times = how?.toLowerCase() === 'times'
@@ -124,11 +123,11 @@ function integers(from: number, to: number, count: number, log: boolean): number
   return [...new Set(all)]
 }
 
-function rangeError(value: number, limits: NumberRange): string | null {
+function rangeError(value: number, limits: NumberRange): Read | null {
   const { lo, hi, open, integer } = limits
-  if (integer && !Number.isInteger(value)) return `${formatNumber(value)} is not a whole number`
+  if (integer && !Number.isInteger(value)) return { wrong: `${formatNumber(value)} is not a whole number` }
   if (value >= lo && value <= hi && !(open && value === lo)) return null
-  return `${formatNumber(value)} is not allowed: ${rangeOf(limits)}`
+  return { wrong: `${formatNumber(value)} is not allowed: ${rangeOf(limits)}`, isOutOfRange: true }
 }
 
 /** Formats an axis as a list or a range, in the syntax that `parseAxis` reads. */

@@ -50,11 +50,11 @@ export function commandFor(row: MessageInFlight, action: Action, holdS: number):
 }
 
 /** Formats the time until a message arrives, as in "in 12 ms" or "in 0.4 s". */
-export function arrivalText(due: number, now: number): string {
+export function arrivalText(due: number, now: number, lead = 'in'): string {
   const left = due - now
   if (left <= 0) return 'arrives now'
-  if (left < 0.0995) return `in ${Number((left * 1000).toPrecision(2))} ms`
-  return `in ${Number(left.toFixed(2))} s`
+  if (left < 0.0995) return `${lead} ${Number((left * 1000).toPrecision(2))} ms`
+  return `${lead} ${Number(left.toFixed(2))} s`
 }
 
 /** One copy of a message, by the indices of its nodes and of its kind. */

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest'
 import { publicationOf } from '../publicationFixture'
-import { DeliveryRatio, awaitedText, windowText } from './deliveryRatio'
+import { DeliveryRatio, noRatioText, awaitedText, windowText } from './deliveryRatio'
 
 const publication = (
   number: number,
@@ -79,7 +79,7 @@ describe('the delivery ratio', () => {
     expect(r.why(22)).toBe('on its way')
     r.note(publication(2, 20, ['b'], [], [], ['b']))
     expect(r.why(22)).toBe('kept')
-    expect(r.why(81)).toBe('none in 60 s')
+    expect(noRatioText(r.why(81), 1)).toBe('none in 60 s')
   })
 
   it('has a longer window on a slow radio, also when it looks back', () => {
@@ -88,7 +88,10 @@ describe('the delivery ratio', () => {
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     for (const ratio of [r, r.asOf(600, new DeliveryRatio())])
       expect([ratio.at(600)?.reached, ratio.missedAt(600), ratio.at(611)]).toEqual([1, 1, null])
-    expect([r.why(611), windowText(611, 10)]).toEqual(['none in 600 s', 'the last 10 minutes'])
+    expect([noRatioText(r.why(611), 10), windowText(611, 10)]).toEqual([
+      'none in 600 s',
+      'the last 10 minutes',
+    ])
     expect([windowText(32, 10), windowText(599, 10), windowText(59), windowText(60)]).toEqual([
       'this run',
       'this run',

@@ -28,6 +28,12 @@ export interface DeliveryCounts {
   kept: number
 }
 
+/** The reasons why there is no delivery ratio. They are keys, which `noRatioText` words. */
+export type NoRatio = 'no publication' | 'too old' | 'on its way' | 'kept' | 'no subscribers'
+
+export const noRatioText = (why: NoRatio, timeScale: number): string =>
+  why === 'too old' ? `none in ${WINDOW_S * timeScale} s` : why
+
 /** Returns the delivery ratio in per cent, as a value and a unit. */
 export function deliveredShare(counts: DeliveryCounts): { value: string; unit: string } {
   return { value: String(Math.round((100 * counts.reached) / counts.expected)), unit: '%' }
@@ -166,10 +172,10 @@ export class DeliveryRatio {
     return this.over([time])[0] ?? null
   }
 
-  /** Says why there is no ratio. */
-  why(now: number): string {
+  /** Returns why there is no ratio. */
+  why(now: number): NoRatio {
     const from = this.t.findIndex((t) => t > now - this.windowS)
-    if (from < 0) return this.t.length ? `none in ${this.windowS} s` : 'no publication'
+    if (from < 0) return this.t.length ? 'too old' : 'no publication'
     const recent = this.outcomes.slice(from)
     if (recent.some((o) => o.onItsWay)) return 'on its way'
     return recent.some((o) => o.kept) ? 'kept' : 'no subscribers'

@@ -139,7 +139,7 @@ it.each([
   'a lossy start-up whose links are measured until %d s has at %d s the headline "%s"',
   (measured_at, t, word) => {
     const state = { outlook: { ...promised, state: 'lossy' }, measured_at } as RunState
-    const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' }
+    const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' as const }
     const summary = summaryOf(reading('growing'), [6], { t })
     expect(headlineOf(factsOf(summary, { state, scenario: null, publications: [], measures })).word).toBe(
       word,
@@ -203,7 +203,7 @@ const publication = (number: number, t: number, more: Partial<Publication> = {})
 function wordAt(t: number, publications: Publication[]): string {
   const deliveryRatio = new DeliveryRatio()
   for (const p of publications) deliveryRatio.note(p)
-  const measures = { shownRatio: deliveryRatio, delivery: 'no publication' }
+  const measures = { shownRatio: deliveryRatio, delivery: 'no publication' as const }
   return headlineOf(factsOf({ ...calm, t }, { state: null, scenario: null, publications, measures })).word
 }
 

@@ -7,7 +7,7 @@ import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
 import { countOf } from '../subscribers'
-import type { DeliveryCounts, DeliveryRatio } from './deliveryRatio'
+import type { DeliveryCounts, DeliveryRatio, NoRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
 import { returnedAt } from './stopwatch'
 import type { Summary } from './summary'
@@ -33,7 +33,7 @@ export interface Facts {
   /** The factor by which the radio stretches all times; missing: 1. */
   timeScale?: number
   /** What the Delivery lane shows. */
-  delivery: DeliveryCounts | string
+  delivery: DeliveryCounts | NoRatio
   /** Missed deliveries of the last minute, which lower the Delivery lane. */
   missed: number
   /** Missed and duplicate deliveries of the latest publication. They count at any age. */
@@ -117,6 +117,7 @@ const STORM_SENDS_PER_LINK = 20
 
 interface Observed {
   edited?: boolean
+  isExercise?: boolean
   state: Pick<
     RunState,
     'outlook' | 'replaying' | 'stop' | 'measuring' | 'by_quality' | 'measured_at' | 'ended' | 'hunt'
@@ -124,12 +125,12 @@ interface Observed {
   scenario: Scenario | null
   verdict?: Verdict | null | undefined
   publications: readonly Publication[]
-  measures: { shownRatio: DeliveryRatio; delivery: DeliveryCounts | string }
+  measures: { shownRatio: DeliveryRatio; delivery: DeliveryCounts | NoRatio }
 }
 
 /** Collects the facts that the headline is chosen from. */
 export function factsOf(summary: Summary, observed: Observed): Facts {
-  const { state, edited, scenario, verdict, publications, measures } = observed
+  const { state, edited, isExercise, scenario, verdict, publications, measures } = observed
   const latest = publications.at(-1)
   const most = STORM_SENDS_PER_LINK * (summary.links + summary.alive)
   return {
@@ -150,7 +151,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     duplicates: latest?.duplicates ?? 0,
     failure: failureText(scenario, verdict, summary.t),
     hunting: state?.hunt?.state === 'open',
-    exercising: edited === true || (scenario?.name?.startsWith('Exercise:') ?? false),
+    exercising: Boolean(edited || isExercise),
     ended: state?.ended ?? false,
   }
 }

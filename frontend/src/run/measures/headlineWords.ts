@@ -1,7 +1,7 @@
 /** Words the headline for compared runs. The story line has its own words for the same topic. */
 import { clock, count, durationText, momentText, plural } from '../../util/format'
 import type { Glyph } from '../symbols'
-import { awaitedText, deliveredShare, windowText } from './deliveryRatio'
+import { awaitedText, deliveredShare, WINDOW_S, windowText, type NoRatio } from './deliveryRatio'
 import { topicOf, wordWhileWrong, type Facts, type Topic } from './headline'
 import { caveatOf, returnedAt } from './stopwatch'
 import type { Summary } from './summary'
@@ -13,6 +13,8 @@ export interface Headline {
   glyph: Glyph
   /** The number that `word` or `detail` names. */
   figure?: { value: string; unit: string }
+  /** What a count of misses or duplicates covers, because it is no total of the run. */
+  period?: { text: string; briefly: string }
 }
 type Statement = Omit<Headline, 'topic'>
 
@@ -29,6 +31,13 @@ const counted = (k: number, one: string, more: string, detail: string, glyph: Gl
   glyph,
   figure: { value: count(k), unit: '' },
 })
+
+const OF_LATEST = { text: 'of the latest publication', briefly: 'of the latest publication' }
+
+function recently({ summary, timeScale = 1 }: Facts): NonNullable<Headline['period']> {
+  const text = `in ${windowText(summary.t, timeScale)}`
+  return { text, briefly: summary.t < WINDOW_S * timeScale ? text : 'recently' }
+}
 
 const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
   replaying: ({ replaying }) => plain('Replaying', `the run up to ${clock(replaying ?? 0, 2)}`, 'unchecked'),
@@ -65,22 +74,21 @@ const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
     detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : `${since(f)}${settled(f)}`,
     glyph: 'bad',
   }),
-  missed: (f) =>
-    counted(
-      Math.max(f.missed, f.missedLatest),
-      'Delivery missed',
-      'Deliveries missed',
-      `${f.missed ? `in ${windowText(f.summary.t, f.timeScale)}` : 'of the latest publication'}${split(f) || settled(f)}`,
-      'missed',
-    ),
-  duplicates: (f) =>
-    counted(
+  missed: (f) => {
+    const [k, period] = [Math.max(f.missed, f.missedLatest), f.missed ? recently(f) : OF_LATEST]
+    const detail = `${period.text}${split(f) || settled(f)}`
+    return { ...counted(k, 'Delivery missed', 'Deliveries missed', detail, 'missed'), period }
+  },
+  duplicates: (f) => ({
+    ...counted(
       f.duplicates,
       'Duplicate delivery',
       'Duplicate deliveries',
-      `of the latest publication${settled(f)}`,
+      `${OF_LATEST.text}${settled(f)}`,
       'duplicates',
     ),
+    period: OF_LATEST,
+  }),
   failure: ({ failure }) => plain('Counterexample', failure, 'bad'),
   hunting: () => plain('Find the fault', 'a fault was hidden', 'unchecked'),
   partitions: (f) => {
@@ -112,8 +120,7 @@ export function headlineText({ word, detail, figure }: Headline): string {
   return `${word}: ${number}${detail}`
 }
 
-/** Why there is no delivery ratio, by the short words of the Delivery lane. */
-const WITHOUT_RATIO: Record<string, string> = {
+const WITHOUT_RATIO: Partial<Record<NoRatio, string>> = {
   'no publication': 'nothing has been published yet',
   'on its way': 'a publication is on its way',
   kept: 'a publication is kept for later',
@@ -124,7 +131,7 @@ const WITHOUT_RATIO: Record<string, string> = {
  * Explains why there is no delivery ratio. A student's code may keep a publication in its variables, so the engine waits
  * a while after the last message.
  */
-const whyNoRatio = (delivery: string, exercising: boolean, period: string): string =>
+const whyNoRatio = (delivery: NoRatio, exercising: boolean, period: string): string =>
   exercising && delivery === 'on its way'
     ? 'a publication has not reached every subscriber'
     : (WITHOUT_RATIO[delivery] ?? `nothing was published in ${period}`)

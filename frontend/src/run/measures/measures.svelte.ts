@@ -5,7 +5,7 @@ import { addSample, type Frame, type Model } from '../frames'
 import type { History, Protocol, Publication, Recovery, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'
 import type { ScenarioEvent } from '../scenario'
-import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
+import { DeliveryRatio, type DeliveryCounts, type NoRatio } from './deliveryRatio'
 import { marksUntil, type Names } from './history'
 import { readingOf, STARTING } from './stopwatch'
 import { summarise, type Summary } from './summary'
@@ -45,7 +45,7 @@ export class Measures {
 
   summary = $state.raw<Summary | null>(null)
   /** Deliveries of the last minute, or why there are none. */
-  delivery = $state.raw<DeliveryCounts | string>('no publication')
+  delivery = $state.raw<DeliveryCounts | NoRatio>('no publication')
   private lines = $state.raw<LogLine[]>([])
   /** What had happened by the moment shown. */
   readonly log = $derived.by(() => {
