@@ -14,7 +14,7 @@ import {
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
-import { expectHealed, sentence, status, step, undo } from './story.ts'
+import { expectHealed, status, step, story, undo, verdict } from './story.ts'
 import { pause, play } from './time.ts'
 
 test(
@@ -27,8 +27,9 @@ test(
     const victim = await clickable(page)
     await switchOff(page, victim)
     await until(page, () => window.ringcast.layers.some((layer) => layer.wrong > 0))
-    await expect(step(page)).toContainText('Step 1 of 4')
-    await expect(sentence(page)).toContainText(/You switched off.*Not healed yet/s)
+    await expect(step(page)).toContainText('1 of 4')
+    await expect(story(page)).toHaveAttribute('data-command', 'fail-node')
+    await expect(verdict(page, 'wrong')).toBeVisible()
     await speed(page, 10)
     await play(page)
     await legitimate(page)
@@ -60,7 +61,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await pause(page)
     await runCommand(page, 'Corrupt every variable')
     await until(page, () => window.ringcast.layers.every((layer) => layer.wrong > 0))
-    await expect(sentence(page)).toContainText('You corrupted every node')
+    await expect(story(page)).toHaveAttribute('data-command', 'corrupt')
     await speed(page, 20)
     await play(page)
     await legitimate(page)
@@ -69,14 +70,14 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
   await test.step('each partition of a split network is judged separately', async () => {
     await pause(page)
     await runCommand(page, 'Partition the network')
-    await expect(status(page)).toContainText(/The network has \d+ partitions/)
+    await expect(status(page)).toContainText(/\d+ partitions/)
     await step(page).getByRole('button', { name: 'More' }).click()
     const more = page.getByRole('dialog', { name: 'More about the run' })
-    await expect(more).toContainText(/A partition of \d+ nodes has \d+ wrong node/)
+    await expect(more).toContainText(/\d+ nodes .* \d+ wrong/)
     await page.keyboard.press('Escape')
     await expect(more).toBeHidden()
     await runCommand(page, 'Restore everything that failed')
-    await expect(sentence(page)).toContainText('restored all links')
+    await expect(story(page)).toHaveAttribute('data-command', 'restore-all')
     await expect(status(page)).not.toContainText('partitions')
   })
 })

@@ -12,7 +12,7 @@ import {
   speed,
   until,
 } from './page.ts'
-import { sentence } from './story.ts'
+import { sentence, story } from './story.ts'
 
 test(
   'a publication reaches every subscriber once, including a node that has just subscribed',
@@ -26,9 +26,8 @@ test(
     await clickNode(page, subscriber)
     await menuItem(page, 'Subscribe')
     await page.waitForFunction((id) => window.ringcast.node(id)?.subscriber === true, subscriber)
-    // The stretch is told only until the scenario's next publication.
-    const told = /^You subscribed .* took over|up to date .* after you subscribed/
-    await expect(sentence(page)).toContainText(told, { timeout: 60_000 })
+    // The subscription is told only until the scenario's publications replace it.
+    await expect(story(page)).toHaveAttribute('data-command', 'subscribe', { timeout: 60_000 })
     await legitimate(page)
 
     // The scenario's own publication comes first, so that no later publication replaces the sentence.
@@ -49,9 +48,7 @@ test(
     expect(latest?.expected).toBeGreaterThan(1)
     expect(latest?.duplicates).toBe(0)
     await expect(sentence(page)).toContainText(
-      new RegExp(
-        `Your publication from node ${publisher} reached all ${latest?.expected} (other )?subscribers`,
-      ),
+      new RegExp(`^Your .* node ${publisher} .* all ${latest?.expected} `),
     )
 
     await test.step('the totals list the five latest publications, the newest first', async () => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
+import { clickNode, cutLink, expect, live, openSession, setupPanel, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { caughtUp } from './pictures.ts'
 import {
@@ -14,6 +14,7 @@ import {
   step,
   story,
   undo,
+  verdict,
   whyLink,
 } from './story.ts'
 import { openTimeline, slider, stepTo } from './time.ts'
@@ -106,7 +107,7 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.\s*$/)
     await expect(latestPublication(page)).toContainText('The last miss was 9.0 s after the fault.')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
-    await expect(status(page)).toContainText('The tree now uses c–d.')
+    await expect(status(page)).toContainText('The tree now uses the link c–d.')
     await undo(page)
     await expect(sentence(page)).toContainText('reached both subscribers')
     await expect(page.getByTestId('story-aloud')).not.toContainText(/cut|missed/)
@@ -125,20 +126,20 @@ const LOSSY = {
 }
 
 test('a healing time becomes final and outlasts a relapse, also after rewinding @slow', async ({ page }) => {
-  const healed = 'Healed in 3.0 s.'
   const lane = page.getByTestId('stabilised')
   await openSession(page, LOSSY)
   await stepTo(page, 25)
   await openTimeline(page)
-  await expect(sentence(page)).toHaveText(`Node 2 failed 4.0 s ago. ${healed} (not final yet)`)
+  await expect(sentence(page)).toContainText(/2 .* 4\.0 s .* 3\.0 s.*not final/s)
   await expect(lane).toHaveText('3.0 s, not final')
   await stepTo(page, 29)
-  await expect(sentence(page)).toHaveText(`Node 2 failed 8.0 s ago. ${healed}`)
+  await expect(verdict(page, 'correct')).toContainText('3.0 s')
+  await expect(sentence(page)).not.toContainText('not final')
   await stepTo(page, 33)
-  await expect(status(page)).toContainText('the 1st relapse since the repair, which took 3.0 s.')
+  await expect(status(page)).toContainText(/1st .* 3\.0 s/)
   await expect(status(page)).toBeVisible()
   await expect(page.getByTestId('repair')).toContainText('1 relapse')
-  await expect(sentence(page)).toContainText(/A relapse began (0\.\d|1\.0) s ago/)
+  await expect(verdict(page, 'wrong')).toContainText(/(0\.\d|1\.0) s/)
   await stepTo(page, 37)
   await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')
   await expect(lane).toHaveText('3.0 s, 3 rounds')
@@ -148,7 +149,48 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   const { y, height } = (await slider(page).boundingBox())!
   await page.mouse.click(x!, y + height / 2)
   await expect(page.getByTestId('moment')).toContainText('in the past')
-  await expect(sentence(page)).toContainText(/Node 2 failed 1[23]\.\d s ago\.\s+A relapse began/)
+  await expect(story(page)).toHaveAttribute('data-phase', 'relapse')
+  await expect(sentence(page)).toContainText(/2 .* 1[23]\.\d s/)
+  await expect(page.getByTestId('repair')).not.toContainText(/\bnow\b/)
+})
+
+const LEAVING = {
+  version: 1,
+  seed: 1,
+  topology: { kind: 'builtin', name: 'mesh-17' },
+  radio: { kind: 'ideal', delay_s: 0.3 },
+  protocol: { name: 'psvr', params: { lease_s: 4, forget_s: 12 } },
+  events: [
+    ...[...'AELP'].map((node) => ({ t: 1, do: 'subscribe', node, channel: 'news' })),
+    { t: 45, do: 'unsubscribe', node: 'P', channel: 'news' },
+    ...[45.5, 58].map((t) => ({ t, do: 'publish', node: 'F', channel: 'news' })),
+  ],
+  duration_s: 65,
+}
+
+test('after an unsubscription, the story counts the old entries and their cost, beside the timers @slow', async ({
+  page,
+}) => {
+  const chart = page.getByTestId('repair')
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openSession(page, LEAVING)
+  await stepTo(page, 49)
+  await expect(story(page)).toHaveAttribute('data-command', 'unsubscribe')
+  await expect(step(page)).toContainText(/14 .* P: p15 to p28/)
+  await expect(latestPublication(page)).toContainText(/3 of its 9 /)
+  await expect(story(page).locator('[data-clamped]')).toHaveCount(0)
+  await expect(chart.getByTestId('total')).toHaveText([/^4\.0 s/])
+  await expect(chart.getByTestId('timers')).toHaveText([/ 4 s/, / 12 s/, / 1 s/])
+  await checkInBothThemes(page, 'the story of an unsubscription')
+  await expectUncovered(page, 'the story of an unsubscription')
+
+  await stepTo(page, 61)
+  await expect(step(page)).toHaveAttribute('data-sign', 'ok')
+  const took = (await chart.getByTestId('total').innerText()).trim()
+  await expect(verdict(page, 'correct')).toContainText(took)
+  await expect(chart.getByTestId('transmissions')).toContainText(/9\D+3\D+6\D+0/)
+  await chart.getByTestId('timers').nth(1).click()
+  await expect(setupPanel(page).locator(':focus')).toHaveValue('12')
 })
 
 test('after an undo and a reload, the story line still knows who gave each command @slow', async ({
@@ -159,9 +201,9 @@ test('after an undo and a reload, the story line still knows who gave each comma
     await switchOff(page, id)
     await page.keyboard.press('Escape')
   }
-  await expect(sentence(page)).toContainText('You switched off 3 nodes.')
+  await expect(sentence(page)).toContainText(/^You .* 3 nodes/)
   await undo(page)
-  const told = 'You switched off nodes a and b.'
+  const told = /^You .* a and b/
   await expect(sentence(page)).toContainText(told)
   await page.reload()
   await live(page)

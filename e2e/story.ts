@@ -2,7 +2,10 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 
-/** The whole story. `data-phase` is the phase of the stopwatch, and `data-topic` is the topic of the headline. */
+/**
+ * The whole story. `data-phase` is the phase of the stopwatch, `data-topic` the topic of the headline, and
+ * `data-command` the command that the main sentence tells.
+ */
 export const story = (page: Page): Locator => page.getByTestId('story')
 
 /** The main sentence, without its link. A short name reads "node a" in it. */
@@ -11,7 +14,11 @@ export const sentence = (page: Page): Locator => page.getByTestId('sentence')
 /** The state of the layers. It is hidden while a notice is shown, but keeps its text. */
 export const status = (page: Page): Locator => page.getByTestId('status')
 
-/** After a fault: the places of the current step and of the latest publication. */
+/** The words after the main sentence that say whether the network has recovered. */
+export const verdict = (page: Page, tone: 'wrong' | 'correct'): Locator =>
+  sentence(page).locator(`[data-verdict=${tone}]`)
+
+/** Beside a chart: the places of the current step and of the latest publication. `data-sign` names their symbols. */
 export const step = (page: Page): Locator => page.getByTestId('story-step')
 export const latestPublication = (page: Page): Locator => page.getByTestId('story-publication')
 
@@ -54,7 +61,7 @@ export async function expectHealed(page: Page): Promise<void> {
         text: document.querySelector('[data-testid=story]')?.textContent ?? '',
       }
     })
-    expect(text).toMatch(/nodes are correct/)
+    expect(await step(page).getAttribute('data-sign')).toBe('ok')
     if (hasMissed) expect(text).toContain('missed')
     expect(/isolated|has \d+ partitions/.test(text), text).toBe(isSplit)
   }).toPass({ timeout: 30_000 })

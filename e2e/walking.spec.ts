@@ -3,10 +3,8 @@ import { test } from './fixtures.ts'
 import { conditions, expect, newRun, node, openCondition, openMesh, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
 import { caughtUp, openExampleFile } from './pictures.ts'
-import { sentence, status } from './story.ts'
+import { story, verdict } from './story.ts'
 import { play, stepTo } from './time.ts'
-
-const MOVING = 'The layers are not checked while nodes move.'
 
 test('a mobile subscriber leaves radio range, and later gets the publications that it missed @slow', async ({
   page,
@@ -25,7 +23,7 @@ test('a mobile subscriber leaves radio range, and later gets the publications th
   expect(away.broker).toBeNull()
   expect((await node(page, 'b2')).kept).toBeGreaterThanOrEqual(5)
   expect(away.screen?.x).toBeGreaterThan((before.screen?.x ?? 0) + 50)
-  await expect(status(page)).toContainText(MOVING)
+  await expect(story(page)).toHaveAttribute('data-topic', 'moving')
   await speed(page, 10)
   await play(page)
   await until(page, () => window.ringcast.node('s')?.broker === 'b5')
@@ -39,13 +37,13 @@ test('stopping all mobile nodes lets the protocol become legitimate, and they ca
   // Without the example's own commands, which would stop and release the nodes at times of their own.
   await openExampleFile(page, 'psvr-walk', { events: [] })
   await stepTo(page, 6)
-  await expect(status(page)).toContainText(MOVING)
+  await expect(story(page)).toHaveAttribute('data-topic', 'moving')
   await runCommand(page, 'Stop all mobile nodes')
-  await expect(sentence(page)).toContainText('You stopped all mobile nodes')
+  await expect(story(page)).toHaveAttribute('data-command', 'halt')
   await speed(page, 10)
   await play(page)
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
-  await expect(sentence(page)).toHaveText(/^You stopped all mobile nodes .* ago\.\s+Up to date in [\d.]+ s\./)
+  await expect(verdict(page, 'correct')).toContainText(/[\d.]+ s/)
   await speed(page, 1)
   const where = (await node(page, '3')).screen
   const t = await page.evaluate(() => window.ringcast.t)
@@ -73,7 +71,7 @@ test.describe('the form', () => {
     await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
     const before = await node(page, '0')
     await page.waitForFunction((x) => window.ringcast.node('0')?.screen?.x !== x, before.screen?.x)
-    await expect(status(page)).toContainText(MOVING)
+    await expect(story(page)).toHaveAttribute('data-topic', 'moving')
 
     await expect(conditions(page)).toContainText('nodes move')
     await openCondition(page, 'Movement')

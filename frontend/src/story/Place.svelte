@@ -16,7 +16,7 @@
   let { name, of, children, actions }: Props = $props()
 </script>
 
-<div class={[of ? 'place' : 'line', name]} data-testid="story-{name}">
+<div class={[of ? 'place' : 'line', name]} data-testid="story-{name}" data-sign={of?.glyph}>
   {#if of}
     <span class="symbol"><GlyphIcon name={of.glyph === 'info' ? 'unchecked' : of.glyph} size={18} /></span>
     <b title={of.lead}>{of.lead}</b>

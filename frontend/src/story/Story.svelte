@@ -180,6 +180,7 @@
   data-testid="story"
   data-phase={run.summary?.stopwatch.phase ?? ''}
   data-topic={run.headline?.topic}
+  data-command={story?.main.deeds?.at(-1)?.events[0].do}
   onpointermove={aim}
   onpointerleave={release}
   onclick={release}

@@ -28,6 +28,11 @@ it('words the current step', () =>
     'the start-up of the routes': step(5, STARTING, { steps: { current: 3 } }),
     'after the start-up': step(30, STARTED),
     'a subscription': step(61, spreading('Subscription', null), { steps: { current: 3, returned: true } }),
+    'errors after a correct period': step(
+      80,
+      { ...spreading('Subscription', null), wrong_since_s: 75 },
+      { events: [{ do: 'subscribe', t: 60, node: 'a' }] },
+    ),
     ...Object.fromEntries(
       [0, 1, 2, 3].map((current) => [
         `layer ${current} after a cut`,

@@ -2,6 +2,7 @@
 import { changeOf } from '../run/commands'
 import { isWrong } from '../run/measures/headline'
 import { layerOf } from '../run/measures/healing'
+import { returnedAt } from '../run/measures/stopwatch'
 import { andList, capitalise, count, ordinal, plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
@@ -87,8 +88,10 @@ function whileWrong(scene: Scene, event: LatestEvent): Status {
   const phrase = phrases[layer]?.phrase ?? scene.facts.summary.layers[layer]?.title ?? ''
   const { phase, kind } = scene.facts.summary.stopwatch
   const step = `${steps.returned ? 'Back at step' : 'Step'} ${layer + 1} of ${scene.facts.summary.layers.length}`
+  const returned = scene.hasChart || event.key === 'errors' ? null : returnedAt(scene.facts.summary.stopwatch)
   const text = joined(
     howWrong(scene, event, layer),
+    returned !== null && `The errors appeared at ${timeText(returned)}.`,
     phase === 'relapse' && kind !== 'subscription' ? relapseText(scene, steps) : doubt,
     steps.was_wrong && steps.correct_since_s === null && wasWrong(event),
   )
