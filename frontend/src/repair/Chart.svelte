@@ -17,7 +17,7 @@
   import { Tip } from './tip.svelte'
   import TipBox from './TipBox.svelte'
   import Transmissions from './Transmissions.svelte'
-  import { WITH_PHRASES, WITH_TIMERS } from './widths'
+  import { WITH_MEANINGS, WITH_PHRASES, WITH_TIMERS } from './widths'
 
   let { of, among }: { of: Run; among: readonly Run[] } = $props()
 
@@ -171,7 +171,7 @@
       <div class="leases help">
         {#each leases as timer (timer.name)}
           <span><Timers {of} row={{ ...rows[0], timers: [timer] }} {tip} /></span>
-          <span class="ellipsis">{timer.help}</span>
+          <span class="ellipsis">{width >= WITH_MEANINGS ? timer.help : ''}</span>
         {/each}
       </div>
     {:else if !hasTimers && among.some(({ layerSteps }) => layerSteps.length)}

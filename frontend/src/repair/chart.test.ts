@@ -1,10 +1,12 @@
 /** Tests the axis, the rows, the notes and the publications of the chart of a repair. */
 import { describe, expect, it } from 'vitest'
 import type { TalliedPublication } from '../run/measures/deliveryRatio'
-import type { LayerStep, RepairSteps, RunState, StepPeriod } from '../wire/messages.gen'
+import { expectWording } from '../util/wordingFixture'
+import type { LayerStep, LeaseRules, RepairSteps, RunState, StepPeriod } from '../wire/messages.gen'
 import { spanOf, ticksOf } from './axis'
 import { episodeOf } from './episode'
 import { hasRepair } from './hasRepair'
+import { leaseTimers } from './leases'
 import { missesText, periodOf } from './misses'
 import { earlierNote, stretchesOf } from './notes'
 import { barsOf, barText } from './publicationBars'
@@ -100,14 +102,6 @@ describe('the rows', () => {
     const leading = (steps: RepairSteps) => leadingRow(rowsOf(steps, LAYERS), steps)?.phrase
     expect([REPEATED, HEALED, stepsOf([])].map(leading)).toEqual(['a', 'c', undefined])
   })
-
-  it('have a text form', () => {
-    expect(periodsText(rowsOf(RELAPSED, LAYERS)[0]!.periods, RELAPSED, 'fault')).toBe(
-      'After the fault: 0.0 s to 4.0 s, 100.0 s to 102.0 s (a relapse).',
-    )
-    const timer = { name: 'x', phrase: 'beacons every', value: 0.1 + 0.2, unit: 's', help: '' }
-    expect(timerText(timer)).toBe('beacons every 0.3 s')
-  })
 })
 
 it('names relapses, periods that are left out, and errors from before the fault', () => {
@@ -165,12 +159,9 @@ describe('the publications', () => {
 
   it('share a bar if they are close, whose click asks about the first miss', () => {
     const { bars } = barsOf([sent(1, 61, 4, 1), sent(2, 63), sent(3, 63.1, 2), sent(4, 81, 5)], 60, 20, 200)
-    expect(bars.map((bar) => [bar.asked, barText(bar, 60, 'fault')])).toEqual([
-      [
-        1,
-        'Publication 1.0 s after the fault: 4 of 5 reachable subscribers missed it, and 1 may still get it.',
-      ],
-      [3, '2 publications, 3.0 s to 3.1 s after the fault: 2 of 10 deliveries missed.'],
+    expect(bars.map(({ asked, size }) => [asked, size])).toEqual([
+      [1, 1],
+      [3, 2],
     ])
   })
 
@@ -193,20 +184,29 @@ describe('the publications', () => {
 
   it('begin with a bar at the fault for the misses of earlier publications', () => {
     const { bars } = barsOf(counted(sent(7, 59.8, 1)).publications, 60, 20, 200)
-    expect(bars.map((bar) => [bar.x, bar.asked, barText(bar, 60, 'fault')])).toEqual([
-      [0, 7, 'Publications before the fault: 1 of 5 deliveries missed.'],
-    ])
+    expect(bars.map(({ x, asked }) => [x, asked])).toEqual([[0, 7]])
   })
 
-  it.each([
-    [counted(sent(1, 73, 3)), '3 deliveries were missed, the last 13.0 s after the fault.'],
-    [counted(sent(1, 60, 1)), '1 delivery was missed, at the time of the fault.'],
-    [counted(sent(1, 59.8, 1)), '1 delivery was missed, published before the fault.'],
-    [counted(sent(1, 73, 3), 2), '3 deliveries were missed while healing, and 2 later.'],
-    [counted(sent(1, 73), 2), '2 deliveries were missed after the healing.'],
-    [counted(sent(1, 73, 0, 1)), 'No delivery was missed so far.'],
-    [periodOf(undefined, []), ''],
-  ])('are summed up with the count of the engine: %#', (deliveries, text) =>
-    expect(missesText(deliveries, 60)).toBe(text),
-  )
+  it('are worded, like the rest of the chart', () => {
+    const bar = (...all: TalliedPublication[]): string =>
+      barText(barsOf(all, 60, 20, 200).bars[0]!, 60, 'fault')
+    const timer = { param: 'x', phrase: 'timer of', seconds: 0.1 + 0.2 }
+    const rules = { message: 'SUB', lease: timer, expiry: timer, check: timer, expiry_text: 'As declared.' }
+    return expectWording('chart', {
+      'the periods of a row': periodsText(rowsOf(RELAPSED, LAYERS)[0]!.periods, RELAPSED, 'fault'),
+      'the timers of leases': leaseTimers(rules as LeaseRules)
+        .map((one) => `${timerText(one)}: ${one.help}`)
+        .join('\n'),
+      'a bar of one publication': bar(sent(1, 61, 4, 1)),
+      'a bar of two publications': bar(sent(2, 63), sent(3, 63.1, 2)),
+      'the bar of earlier publications': bar(...counted(sent(7, 59.8, 1)).publications),
+      '3 misses': missesText(counted(sent(1, 73, 3)), 60),
+      'a miss at the fault': missesText(counted(sent(1, 60, 1)), 60),
+      'a miss of an earlier publication': missesText(counted(sent(1, 59.8, 1)), 60),
+      'misses before and after the healing': missesText(counted(sent(1, 73, 3), 2), 60),
+      'misses only after the healing': missesText(counted(sent(1, 73), 2), 60),
+      'no miss, and a pending delivery': missesText(counted(sent(1, 73, 0, 1)), 60),
+      'no publication': missesText(periodOf(undefined, []), 60),
+    })
+  })
 })

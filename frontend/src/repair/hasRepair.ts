@@ -18,11 +18,13 @@ export function hasRepair({ state, hunting }: Pick<Run, 'state' | 'hunting'>): b
   return !hunting && (reading?.kind === 'fault' || hasRelapsed)
 }
 
-/** Whether the latest episode has an unsubscription, in a protocol whose judged routes lie above other layers. */
+/** Whether the latest episode ends with an unsubscription, in a protocol whose judged routes lie above other layers. */
 function hasLeft({ summary, routes }: Pick<Run, 'summary' | 'routes'>): boolean {
   if (summary?.stopwatch.kind !== 'subscription' || summary.judgedUpTo || summary.layers.length < 2)
     return false
-  return summary.stopwatch.cause?.spreads === 'Unsubscription' || Boolean(routes?.unsubscription)
+  // The routes arrive a moment after the reading, and the pictures must not move twice.
+  const { cause, more } = summary.stopwatch
+  return (cause?.spreads === 'Unsubscription' && !more) || Boolean(routes?.unsubscription)
 }
 
 /** Whether a single run has a chart beside its story. */

@@ -6,7 +6,7 @@ import type { Glyph } from '../run/symbols'
 import { plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
-import { clauseOf, clausesOf, linkText, type Deed } from './deeds'
+import { clausesOf, linkText, type Deed } from './deeds'
 import { deedsBetween, endOf, INSTANT_S, lastingDeed, latestDeed } from './plot'
 import type { Scene, Verdict } from './scene'
 import { plainText, say, sentence, type Words } from './words'
@@ -37,15 +37,19 @@ function dated(clause: Words, age: number, { own }: Pick<Deed, 'own'>): Words {
   return sentence(age < INSTANT_S && own ? clause : say`${clause}${comma} ${agoText(age)}`)
 }
 
-/** Returns a shorter clause for a deed, or null if it has none. */
-function shortened(deed: Deed, { name, hasChart }: Scene): Words | null {
-  const [first, ...more] = deed.events
-  if (!hasChart) return null
-  if (first.do === 'loss-burst' && first.link && !deed.own && !more.length)
+/** Returns a shorter clause for deeds beside a chart, or null if they have none. */
+function shortened(deeds: readonly Deed[], { name, hasChart }: Scene): Words | null {
+  const [first, ...more] = deeds.flatMap(({ events }) => events)
+  if (!hasChart || !first) return null
+  if (first.do === 'loss-burst' && first.link && !deeds[0]?.own && !more.length)
     return [`the link ${linkText(first.link, name, first.oneway)} became lossy`]
-  if (!first.field && !first.layer && !first.channel) return null
+  if (![first, ...more].some(({ field, layer, channel }) => field ?? layer ?? channel)) return null
   const whole = ({ field: _f, layer: _l, channel: _c, ...event }: typeof first): typeof first => event
-  return clauseOf({ ...deed, events: [whole(first), ...more.map(whole)] }, name)
+  const brief = (deed: Deed): Deed => ({
+    ...deed,
+    events: [whole(deed.events[0]), ...deed.events.slice(1).map(whole)],
+  })
+  return clausesOf(deeds.map(brief), name)
 }
 
 /** Words a run in which nobody has done anything yet. */
@@ -83,7 +87,7 @@ function withoutFault({ repair, facts }: Scene): LatestEvent {
 /** Words deeds, and dates them by the time `at`. Beside a verdict they suggest a cause, so all are named, or none. */
 function ofDeeds(scene: Scene, first: Deed, later: Deed[], at: number): LatestEvent {
   const deeds = [first, ...later]
-  const short = later.length ? null : shortened(first, scene)
+  const short = shortened(deeds, scene)
   const clause = short ?? clausesOf(deeds, scene.name)
   return {
     words: dated(
