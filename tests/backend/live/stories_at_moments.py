@@ -85,29 +85,32 @@ def answers(run):
     ]
 
 
+def moment(run, most=0):
+    """Return what the web UI receives now. If `most` is given, only that many of the latest publications are included."""
+    outlook = outlook_of(run, run)
+    return {
+        "t": run.now,
+        "ids": list(run.network.ids),
+        "columns": views.node_columns(run.simulation),
+        "state": {
+            "outlook": outlook and outlook.model_dump(),
+            "recovery": recovery(run).model_dump(),
+            "measuring": is_measuring(run),
+            "by_quality": required_quality(run) > 0,
+            "measured_at": measured_at(run),
+        },
+        "publications": [publication(run, p).model_dump() for p in run.publications[-most:]],
+        "effects": [effect.model_dump() for effect in history.effects(run)],
+        "reached": history.reached(run).model_dump(),
+    }
+
+
 def case(title, document, seconds):
     """Simulate a scenario, and record the web UI's data shortly after each of the `seconds`, and the final report."""
     run, moments = Run(load_scenario({"version": 1, **document}), drawn=False), []
     for k in seconds:
         run.advance(k + 0.25)
-        outlook = outlook_of(run, run)
-        moments.append(
-            {
-                "t": run.now,
-                "ids": list(run.network.ids),
-                "columns": views.node_columns(run.simulation),
-                "state": {
-                    "outlook": outlook and outlook.model_dump(),
-                    "recovery": recovery(run).model_dump(),
-                    "measuring": is_measuring(run),
-                    "by_quality": required_quality(run) > 0,
-                    "measured_at": measured_at(run),
-                },
-                "publications": [publication(run, p).model_dump() for p in run.publications],
-                "effects": [effect.model_dump() for effect in history.effects(run)],
-                "reached": history.reached(run).model_dump(),
-            }
-        )
+        moments.append(moment(run))
     report = [{**p, "sends": []} for p in run_report(run)["publications"]]
     return {
         "title": title,

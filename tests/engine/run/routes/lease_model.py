@@ -113,6 +113,8 @@ class Model:
         left = {index(x["node"]) for x in past if x["do"] == "unsubscribe"}
         subscribers = {index(x["node"]) for x in past if x["do"] == "subscribe"} - left
         truth = {"subscribers": sorted(subscribers), "entries": self._entries(subscribers), "left": None}
+        wrong = [x["node"] for x in truth["entries"] or () if x["is_wrong"]]
+        truth["wrong_nodes"] = sorted(set(wrong if self.has_ring else self._wrong_branches(subscribers)))
         if (last := changes[-1])["do"] == "unsubscribe":
             v = index(last["node"])
             sent = Counter(x[6] for x in self.records if x[0] == SEND and (x[1], x[4]) == (last["t"], v))
@@ -121,6 +123,19 @@ class Model:
             if truth["entries"]:
                 truth["left"]["publications"] = self._follow(truth["entries"], v, last["t"])
         return self.facts.described(), truth
+
+    def _wrong_branches(self, subscribers):
+        """Yield the nodes of Shen's protocol that are wrong about themselves, or about a side of the tree."""
+        st, tree = self.st, nx.Graph()
+        tree.add_nodes_from(v for v, is_alive in enumerate(self.run.simulation.sim.alive) if is_alive)
+        tree.add_edges_from([(v, st.hood.peer[v][j]) for v in tree if (j := st.tree.parent[v]) != -1])
+        for v in tree:
+            if st.pubsub.own[v] != (v in subscribers):
+                yield v
+            for w in set(tree[v]) & set(st.hood.peer[v]) - {v}:
+                side = nx.node_connected_component(nx.restricted_view(tree, [v], []), w)
+                if st.pubsub.behind[v][st.hood.peer[v].index(w)] != bool(side & subscribers):
+                    yield v
 
     def _entries(self, subscribers):
         """Return all entries, or None unless the nodes of each tree have numbered a complete ring."""
