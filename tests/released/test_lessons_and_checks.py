@@ -87,6 +87,17 @@ def test_stored_and_shared_results_of_a_rewritten_lesson_still_count(name):
 
 
 @pytest.mark.slow
+def test_the_results_and_step_addresses_of_the_lesson_on_leases_still_count(server_of):
+    """The second link was shared after a rewind, so it opens before its run has solved the challenge."""
+    then, server = frozen("2.7.0", "challenges.json")["leases"], server_of("2.7.0")
+    lesson = get(server, "lessons/leases").json()
+    assert (lesson["rules"], [step["title"] for step in lesson["steps"]]) == (then["rules"], then["steps"])
+    for fragment in then["shared"]:
+        result = server.http.post("/api/lessons/leases/results", json={"fragment": fragment}).json()
+        assert (result["state"], result["text"]) == ("solved", then["result"])
+
+
+@pytest.mark.slow
 def test_an_old_exercise_with_a_delivery_deadline_too_short_for_large_networks_stays_solvable(
     ringcast, tmp_path
 ):

@@ -35,6 +35,8 @@ REASONS = {
     "legend": r"legend",
     "battery": r"battery",
 }
+AMBER = {"copy": "ring", "copies": "ring", "band": "ring", "route": "map"}
+"""The part of the screen that draws an amber thing. Everything else that is amber needs the part `control`."""
 TERMS = [
     *("node", "transmission", "publication", "channel", "hop", "flooding", "ring", "PSVR", "root", "parent"),
     *("tree", "position", "shortcut", "duplicate", "lease", "layer", "broker", "adversary", "FIFO"),
@@ -64,7 +66,7 @@ def test_each_lesson_step_displays_the_ui_elements_that_its_text_mentions(name):
         for part in REASONS.keys() & step.show:
             assert re.search(REASONS[part], told), (step.title, part)
         for marked in re.findall(r"amber (\w+)", told):
-            assert ("ring" if marked in ("copy", "copies") else "control") in step.show, step.title
+            assert AMBER.get(marked, "control") in step.show, step.title
         assert ("In the code" in told) == (step.source is not None), step.title
     assert "time" in challenge.show
 

@@ -146,16 +146,21 @@ def test_lesson_8_the_stale_entry_of_r_has_a_candidate_and_causes_needless_copie
     noted, replaced = lesson.steps[1:3]
     run = Run(load_scenario(lesson.scenarios[noted.run]))
 
-    def entry_at(t):
+    def entries_at(t):
+        """Return the next subscriber, the staleness and the candidate of each position, from the nodes' tables."""
         run.advance(t)
-        ((_, _, (_, ns, age, candidate)),) = table(
-            run.simulation.readable().st, run.network.index("r"), 0, t
-        )["rows"]
-        return ns, "stale" in age, candidate
+        st = run.simulation.readable().st
+        rows = (row for v in range(len(run.network.ids)) for row in table(st, v, 0, t)["rows"])
+        return {p: (ns, "stale" in str(age), candidate) for _, _, (p, ns, age, candidate) in rows}
 
-    assert entry_at(noted.start) == (3, False, NONE)
-    assert entry_at(noted.end) == (3, True, 7)
-    assert entry_at(replaced.end) == (7, False, NONE)
+    # In the paper's Fig. 5, r has the position 0, a has 3, and b has 7.
+    others = (0, 1, 2, 8, 9)
+    assert entries_at(noted.start)[0] == (3, False, NONE)
+    old = {p: entry for p, entry in entries_at(noted.end).items() if entry[0] == 3}
+    assert old == dict.fromkeys(others, (3, True, 7)) | {7: (3, True, NONE)}
+    new = entries_at(replaced.end)
+    assert [new[p] for p in others] == [(7, False, NONE)] * len(others)
+    assert new[7][0] == NONE
     run.command({"do": "publish", "node": "r", "channel": "news"})
     run.advance(run.now + 3)
     routes = ["".join(run.network.ids[w] for _, _, w, _ in one.sends) for one in run.publications]
