@@ -133,6 +133,20 @@ test('a card opens in the heading of the map, and Details opens the drawer @slow
     await menuItem(page, 'Corrupt')
     await until(page, () => window.ringcast.commands.includes('corrupt'))
   })
+
+  await test.step('a held key and a double click in the palette each give one command', async () => {
+    const given = (): Promise<string[]> => page.evaluate(() => window.ringcast.commands)
+    const before = (await given()).length
+    await page.keyboard.down('f')
+    await until(page, () => window.ringcast.node('0')?.alive === false)
+    await page.keyboard.down('f')
+    await page.keyboard.up('f')
+    await page.keyboard.press('Control+k')
+    await page.keyboard.type('partition')
+    await page.getByRole('option', { name: /^Partition the network/ }).dblclick({ delay: 150 })
+    await runTo(page, 1)
+    expect((await given()).slice(before)).toEqual(['fail-node', 'partition'])
+  })
 })
 
 test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ page }) => {
