@@ -44,6 +44,9 @@ class Recovery(Outgoing):
         "the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden"
     )
     misses: FaultMisses
+    recent_misses: int = Field(
+        description="the missed deliveries of the last minute, which a slow radio stretches"
+    )
     subscription_misses: FaultMisses | None = if_set(
         "the same for the latest episode, if a change of subscriptions has opened it"
     )

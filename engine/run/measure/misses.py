@@ -6,7 +6,7 @@ A delivery that is still on its way or kept is pending, so the count of a fault 
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial
-from math import inf
+from math import inf, nextafter
 from typing import Annotated
 
 from pydantic import Field, with_config
@@ -17,6 +17,9 @@ from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.healing import affected, since_fault
 from engine.run.records.recoveries import Recovery
 from engine.run.state import RunState
+
+RECENT_S = 60.0
+"""The window of `recent_misses`, before a slow radio stretches it. The timeline's delivery ratio has the same window."""
 
 Concerned = tuple[Publication, set[int]]
 """A publication, and those of its expected subscribers that count."""
@@ -94,6 +97,12 @@ def subscription_misses_of(run: RunState) -> FaultMisses | None:
     if last.kind != "subscription":
         return None
     return _misses(run, last, affected([last], run.protocol, run.publications))
+
+
+def recent_misses(run: RunState) -> int:
+    """Count the missed deliveries of the last minute's publications, whatever has caused them."""
+    since_s = nextafter(run.now - RECENT_S * run.scenario.radio.time_scale, inf)
+    return tally_now(run, ((p, p.expected) for p in made_between(run.publications, since_s)))["missed"]
 
 
 def _misses(run: RunState, episode: Recovery, pairs: list[Concerned]) -> FaultMisses:

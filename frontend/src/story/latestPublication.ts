@@ -129,14 +129,17 @@ export function publicationPlace(
     isWrong(facts) &&
     p.t >= (stopwatch.wrong_since_s ?? Infinity)
   const { cause } = scene.answers.get(p.number) ?? {}
+  const { total, later } = repair.deliveries
   const who = missed.length > 1 ? 'Nodes' : 'Node'
   const ofMiss =
     cause && missed.includes(cause.subscriber)
       ? causeText(cause, name, missed.length === 1)
       : joined(
           missed.length <= MOST_NAMED && `${who} ${andList(missed.map(name))} missed it.`,
-          repair.deliveries.total.missed > missed.length &&
-            `${count(repair.deliveries.total.missed)} deliveries have been missed so far.`,
+          total.missed + later > missed.length &&
+            (later
+              ? missesText(repair.deliveries, repair.from_s)
+              : `${count(total.missed)} deliveries have been missed so far.`),
         )
   const waste = wasteText(scene, p)
   const away = countOf(p, UNREACHABLE)

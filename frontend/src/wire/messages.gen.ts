@@ -2348,6 +2348,8 @@ export interface Recovery {
   /** the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden */
   steps?: RepairSteps | null;
   misses: FaultMisses;
+  /** the missed deliveries of the last minute, which a slow radio stretches */
+  recent_misses: number;
   /** the same for the latest episode, if a change of subscriptions has opened it */
   subscription_misses?: FaultMisses | null;
 }

@@ -378,7 +378,7 @@ export const SHAPES = {
 
   ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
 
-  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "recent_misses": "number", "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
 
   RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number"},
 

@@ -87,7 +87,7 @@ describe('the delivery ratio', () => {
     r.timeScale = 10
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     for (const ratio of [r, r.asOf(600, new DeliveryRatio())])
-      expect([ratio.at(600)?.reached, ratio.missedAt(600), ratio.at(611)]).toEqual([1, 1, null])
+      expect([ratio.at(600)?.reached, ratio.at(611)]).toEqual([1, null])
     expect([noRatioText(r.why(611), 10), windowText(611, 10)]).toEqual([
       'none in 600 s',
       'the last 10 minutes',
@@ -136,7 +136,7 @@ describe('the delivery ratio at a past moment', () => {
     for (const [t, p] of messages) if (t <= time && p.number >= first) ratio.note(p)
     return ratio
   }
-  const shown = (r: DeliveryRatio, t: number) => [r.at(t) ?? r.why(t), r.missedAt(t)]
+  const shown = (r: DeliveryRatio, t: number) => r.at(t) ?? r.why(t)
 
   it('equals the ratio that was shown live at that moment', () => {
     for (let t = 0; t < 90; t += 0.5)
@@ -150,7 +150,7 @@ describe('the delivery ratio at a past moment', () => {
 
   it('uses the present results for publications older than those sent for that moment', () => {
     const then = liveAt(90).asOf(22, liveAt(22, 2))
-    expect(shown(then, 22)).toEqual([{ publications: 3, expected: 6, reached: 3, onItsWay: 2, kept: 1 }, 0])
+    expect(shown(then, 22)).toEqual({ publications: 3, expected: 6, reached: 3, onItsWay: 2, kept: 1 })
   })
 })
 

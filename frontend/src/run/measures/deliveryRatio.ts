@@ -9,7 +9,7 @@ import type { Publication, Reached, DeliveryTally } from '../../wire/messages.ge
 import type { Deliveries } from '../subscribers'
 import { outcomeOf, type Outcome } from './outcome'
 
-/** Length of the window, virtual s. */
+/** Length of the window, virtual s. The engine counts the recent misses in the same window. */
 export const WINDOW_S = 60
 /** Names the window that ends at time `t` on a radio with this time scale. It cannot be longer than the run. */
 export function windowText(t: number, timeScale = 1): string {
@@ -133,12 +133,6 @@ export class DeliveryRatio {
   /** Returns the times of all publications, and how many subscribers missed each. */
   misses(): { t: number[]; missed: number[] } {
     return { t: this.t, missed: this.outcomes.map((o) => o.missed) }
-  }
-
-  /** How many deliveries of the window before `time` are missed, also of publications that are still on their way. */
-  missedAt(time: number): number {
-    const isRecent = (t = 0): boolean => t <= time && t > time - this.windowS
-    return this.outcomes.reduce((sum, { missed }, i) => (isRecent(this.t[i]) ? sum + missed : sum), 0)
   }
 
   /** The number of the first publication at this time; null: there was none, or too long ago. */

@@ -200,16 +200,18 @@ it.each([
 const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>
   publicationOf({ arrived: ['s'] }, { number, t, messages: 5, ...more })
 
-function wordAt(t: number, publications: Publication[]): string {
-  const deliveryRatio = new DeliveryRatio()
-  for (const p of publications) deliveryRatio.note(p)
-  const measures = { shownRatio: deliveryRatio, delivery: 'no publication' as const }
-  return headlineOf(factsOf({ ...calm, t }, { state: null, scenario: null, publications, measures })).word
+function wordAt(t: number, publications: Publication[], recent_misses = 0): string {
+  const state = { recovery: { recent_misses } } as RunState
+  const measures = { shownRatio: new DeliveryRatio(), delivery: 'no publication' as const }
+  return headlineOf(factsOf({ ...calm, t }, { state, scenario: null, publications, measures })).word
 }
 
-it('the headline reports a miss for a minute, and for as long as it is the latest publication', () => {
+it('the headline reports a miss while it is recent, and for as long as it is the latest publication', () => {
   const [lost, later] = [publicationOf({ missed: ['s'] }, { t: 10 }), publication(2, 20)]
-  expect([69.9, 70].map((t) => wordAt(t, [lost, later]))).toEqual(['Delivery missed', 'All correct'])
+  expect([1, 0].map((recent) => wordAt(70, [lost, later], recent))).toEqual([
+    'Delivery missed',
+    'All correct',
+  ])
   expect(wordAt(500, [lost])).toBe('Delivery missed')
 })
 

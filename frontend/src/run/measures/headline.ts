@@ -120,7 +120,15 @@ interface Observed {
   isExercise?: boolean
   state: Pick<
     RunState,
-    'outlook' | 'replaying' | 'stop' | 'measuring' | 'by_quality' | 'measured_at' | 'ended' | 'hunt'
+    | 'outlook'
+    | 'replaying'
+    | 'stop'
+    | 'measuring'
+    | 'by_quality'
+    | 'measured_at'
+    | 'ended'
+    | 'hunt'
+    | 'recovery'
   > | null
   scenario: Scenario | null
   verdict?: Verdict | null | undefined
@@ -146,7 +154,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     // Until the links are measured for the first time, the movement is not why deliveries fail.
     moving: stopsOrStarts(scenario, summary.t) === 'halt' && summary.t >= (state?.measured_at ?? 0),
     delivery: measures.delivery,
-    missed: measures.shownRatio.missedAt(summary.t),
+    missed: state?.recovery?.recent_misses ?? 0,
     missedLatest: latest ? outcomeOf(latest).missed : 0,
     duplicates: latest?.duplicates ?? 0,
     failure: failureText(scenario, verdict, summary.t),

@@ -9,7 +9,7 @@ import pytest
 
 from engine.core.trace import DELIVER, DROP, RECV, SEND
 from engine.run.measure.figures import figures
-from engine.run.measure.misses import misses_of, subscription_misses_of
+from engine.run.measure.misses import misses_of, recent_misses, subscription_misses_of
 from engine.run.report import run_report
 from tests.engine.support import document_of, long_unless, play, publish, scenario, subscribe
 
@@ -103,3 +103,13 @@ def test_a_later_subscription_has_a_count_of_its_own():
     misses = subscription_misses_of(run)
     assert (misses["total"]["missed"], misses["last"]) == (1, {"number": 1, "t": 20.01})
     assert (misses_of(run)["total"]["missed"], misses_of(run)["later"]) == (0, 1)
+
+
+def test_a_miss_is_recent_for_a_minute():
+    cut = {"t": 10.1, "do": "fail-link", "link": ["1", "2"]}
+    events = [subscribe("2"), publish("0", 10), cut]
+    run, counts = play(document_of("flooding", LINE, events, 70, radio={"delay_s": 0.2}), 0), []
+    for t in (10.05, 11, 69.9, 70):
+        run.advance(t)
+        counts.append(recent_misses(run))
+    assert counts == [0, 1, 1, 0]
