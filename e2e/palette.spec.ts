@@ -94,6 +94,18 @@ test('the palette lists, finds and runs commands, and finds nodes and links @slo
     await until(page, () => window.ringcast.commands.includes('fail-link'))
   })
 
+  await test.step('a request names an action and its target', async () => {
+    const ends = await page.evaluate(() => window.ringcast.links.at(-1)!)
+    await openPalette(page)
+    await searchField(page).fill(`cut ${ends[0]}`)
+    await palette(page)
+      .getByRole('option', { name: `Link ${ends.join('–')}` })
+      .click()
+    await until(page, () => window.ringcast.commands.filter((name) => name === 'fail-link').length === 2)
+    await findLink(page, ends)
+    await expect(card(page).getByRole('menuitem').first()).toHaveText('Restore')
+  })
+
   await test.step('it leads to the panels of the header, and switches the theme', async () => {
     await runCommand(page, 'Choose a radio')
     await expect(setupPanel(page)).toBeVisible()

@@ -29,6 +29,7 @@
       ['Enter'],
       'To the actions of the selected node. When you link a node, the selected node becomes the target.',
     ],
+    [['/'], 'Select a link: search for its two ends, such as “G J”, or for a node to list its links'],
     [['M', 'arrows'], 'Move the selected node, with Shift in small steps. Enter leaves it there.'],
     [['E'], 'Explain the next arc of the ring, and with Shift the previous arc'],
     [['+', '−', '0'], 'Zoom in, zoom out, show everything'],

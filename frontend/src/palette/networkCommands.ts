@@ -1,9 +1,10 @@
 /** Defines the commands that act on the whole network, or on the selected node or link. */
+import type { Hit } from '../canvas/types'
 import { allActionsOn, act } from '../commands/actions'
 import { cutInTwo, publishSome, restoreAll } from '../commands/networkActions'
 import { COMMANDS } from '../run/commands'
 import { stopsOrStarts } from '../run/mobility'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { loseAsMeasured, losesTooLittle } from '../state/measured'
@@ -19,13 +20,11 @@ const CORRUPT = 'Corrupt the memory of all nodes'
 
 const corrupt = (layer: string) => () => act({ do: 'corrupt', node: '*', layer })
 
-function selectionCommands(): Command[] {
-  const shown = comparison.inspected
-  const { selection } = shown
-  if (!selection) return []
+/** Returns the actions on a node or link, under its title. */
+export function commandsOn(target: Hit, shown: Run): Command[] {
   return group(
-    titleOf(selection, shown),
-    allActionsOn(selection, shown).map(({ label, glyph, key, run: does }): Entry => {
+    titleOf(target, shown),
+    allActionsOn(target, shown).map(({ label, glyph, key, run: does }): Entry => {
       const words = key === 'f' ? 'selected fail crash kill break' : 'selected'
       return { label, glyph, words, keys: key ? [key.length > 1 ? 'Delete' : key.toUpperCase()] : [], does }
     }),
@@ -35,6 +34,7 @@ function selectionCommands(): Command[] {
 
 export function networkCommands(): Command[] {
   if (!showsRun() || !run.welcomed) return []
+  const shown = comparison.inspected
   const shared = { refusal: controlRefusal() }
   const moving = stopsOrStarts(run.scenario, run.state?.t ?? 0)
   const corruptible = run.protocol?.corruptible === true
@@ -170,7 +170,7 @@ export function networkCommands(): Command[] {
       ],
       shared,
     ),
-    ...selectionCommands(),
+    ...(shown.selection ? commandsOn(shown.selection, shown) : []),
     ...group(
       CLASS,
       [

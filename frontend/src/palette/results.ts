@@ -9,7 +9,9 @@ import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { count } from '../util/format'
 import { group, type Command } from './command'
-import { findCommands, findPlaces } from './search'
+import { commandsOn } from './networkCommands'
+import { findCommands, findPlaces, splitRequest } from './search'
+import { showsRun } from './timeCommands'
 import { isRendered } from '../util/visible'
 
 const MOST = 6
@@ -26,6 +28,27 @@ async function show(selection: Selection): Promise<void> {
 
 const heading = (title: string, found: readonly number[]): string =>
   found.length > MOST ? `${title} (the first ${MOST} of ${count(found.length)})` : title
+
+/** Returns the actions that a request such as "cut G" asks for: those on the node and on its links, or on the link. */
+function requested(text: string): Command[] {
+  const shown = comparison.inspected
+  const request = showsRun() ? splitRequest(shown.world, text) : null
+  if (!request) return []
+  const { action, found } = request
+  const nodes = found.exact === 'node' ? found.nodes.slice(0, 1) : []
+  const targets = [
+    ...nodes.filter((v) => !shown.world.removed?.has(v)).map((node) => ({ node })),
+    ...found.links.filter((k) => !isAway(shown.model, k)).map((link) => ({ link })),
+  ]
+  // The keys act on the selection, and the title of a target is no part of an action's name.
+  return targets
+    .flatMap((target) =>
+      commandsOn(target, shown)
+        .filter((command) => findCommands([{ ...command, group: 'from on' }], action).length)
+        .map((command) => Object.assign(command, { hint: command.group, group: 'Actions', keys: [] })),
+    )
+    .slice(0, 2 * MOST)
+}
 
 export function resultsFor(text: string, commands: readonly Command[]): Command[] {
   const matches = findCommands(commands, text)
@@ -52,5 +75,5 @@ export function resultsFor(text: string, commands: readonly Command[]): Command[
     })),
   )
   if (found.exact === 'link') return [...links, ...nodes, ...matches]
-  return found.exact ? [...nodes, ...links, ...matches] : [...matches, ...nodes, ...links]
+  return found.exact ? [...nodes, ...links, ...matches] : [...matches, ...requested(text), ...nodes, ...links]
 }

@@ -1,7 +1,7 @@
 /** Tests the palette's search for commands, nodes and links. */
 import { describe, expect, it } from 'vitest'
 import { group } from './command'
-import { findCommands, findPlaces } from './search'
+import { findCommands, findPlaces, splitRequest } from './search'
 
 const does = (): void => undefined
 
@@ -45,5 +45,16 @@ describe('nodes and links', () => {
     [' ', [], [], null],
   ])('are found by %j', (text, nodes, links, exact) => {
     expect(findPlaces(graph, text)).toEqual({ nodes, links, exact })
+  })
+  it.each([
+    ['cut c', 'cut', 'node', [1, 3]],
+    [' switch off  node c ', 'switch off', 'node', [1, 3]],
+    ['cut c e', 'cut', 'link', [1]],
+    ['cut link r2-1 r2-2', 'cut', 'link', [2]],
+  ])('are the target of the request %j', (text, action, exact, links) => {
+    expect(splitRequest(graph, text)).toMatchObject({ action, found: { exact, links } })
+  })
+  it.each(['cut', 'c', 'cut r2'])('are no target of %j', (text) => {
+    expect(splitRequest(graph, text)).toBeNull()
   })
 })

@@ -74,3 +74,12 @@ export function findPlaces({ names, from, to }: Graph, text: string): Found {
   }
   return { nodes, links: [...whole, ...begun], exact: isNode ? 'node' : whole.length ? 'link' : null }
 }
+
+/** Splits a request such as "cut G" into its action and the nodes and links that it names; null: it names none. */
+export function splitRequest(graph: Graph, text: string): { action: string; found: Found } | null {
+  for (const { index } of text.trim().matchAll(/\s+/g)) {
+    const found = findPlaces(graph, text.trim().slice(index))
+    if (found.exact) return { action: text.trim().slice(0, index), found }
+  }
+  return null
+}
