@@ -4,6 +4,7 @@
   import { run } from '../run/run.svelte'
   import { shownRoutes } from '../state/shownRoutes.svelte'
   import Origin from '../ui/Origin.svelte'
+  import { called } from '../util/format'
 
   /** `up`: the node works. The entries of a failed node are not judged, because nothing will correct them. */
   let { session, table, node, up }: { session: string; table: Table; node: string; up: boolean } = $props()
@@ -48,7 +49,10 @@
               {const cell = $derived(row.cells[i] ?? '')}
               {const details = $derived(row.details.find(({ column }) => column === i))}
               {const age = $derived(details?.seconds ?? null)}
-              {const [position, owner] = $derived([details?.position ?? cell, details?.owner])}
+              {const position = $derived(
+                typeof details?.position === 'number' ? `p${details.position}` : cell,
+              )}
+              {const owner = $derived(details?.owner && `(${called(details.owner)})`)}
               <td class={[i === 1 && 'v']} title={cell}>
                 {#if age !== null}
                   <span class="age"><i style:width="{(age / oldest) * 100}%"></i></span><span
