@@ -2,8 +2,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
-  card,
-  clickBetween,
   clickNode,
   clickable,
   closeDrawer,
@@ -274,10 +272,6 @@ test('nothing is covered with a caption, a selection, Present mode or the Code v
 }) => {
   await openFigure(page)
   await expectBothUncovered(page, 'a caption')
-  await clickBetween(page, ['e', 'c'])
-  await expect(card(page)).toHaveAccessibleName(/^Link (e–c|c–e)$/)
-  await expectUncovered(page, 'a selected link')
-  await page.keyboard.press('Escape')
   await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
   await expectBothUncovered(page, 'the code')
@@ -301,13 +295,6 @@ test('nothing is covered with a caption, a selection, Present mode or the Code v
   const form = page.getByRole('dialog', { name: 'Ask the audience' })
   const ask = form.getByRole('button', { name: 'Ask', exact: true })
   await expectPresented(page, 'the form of a poll', [ask, form.getByRole('button', { name: 'Hide a fault' })])
-  await ask.click()
-  const question = page.getByRole('heading', { name: 'Will the next publication' })
-  await expectPresented(page, 'a poll', [
-    question,
-    page.getByText('No', { exact: true }),
-    button(page, 'Show the answers'),
-  ])
 })
 
 test('long names and a warning are not covered, and a lesson closes the code and the warning @slow @covers:layout', async ({

@@ -213,6 +213,8 @@ function findProblems(): string[] {
     (cover.closest('dialog, [role=dialog]')?.contains(element) ?? true) === false ||
     // On a phone, the labels of the lanes are written on the time slider, and let the pointer through.
     (element.matches('[role=slider]') && cover.closest('footer.phone .labels') !== null) ||
+    // The numbers of the steps of Why? are marks of the slider.
+    (element.matches('[role=slider]') && cover.closest('[data-testid=step-marks]') !== null) ||
     // The arrow of a select, and the parts of a label or button.
     (element.matches('select') && element.nextElementSibling === cover && cover.matches('svg')) ||
     (element.closest('label, button')?.contains(cover) ?? false) ||
@@ -290,6 +292,37 @@ export const drawingShare = (page: Page): Promise<number> =>
         all.reduce((sum, one) => sum + one.clientWidth * one.clientHeight, 0) / (innerWidth * innerHeight),
     )
 
+/** Measures the drawn network in px, and names the elements from outside the map that lie on it. */
+export const drawnNetwork = (page: Page): Promise<{ height: number; radius: number; coveredBy: string[] }> =>
+  page.evaluate(() => {
+    const nodes = window.ringcast.drawnNodes().filter(({ picture }) => picture === 'network')
+    const [left, top] = [
+      Math.min(...nodes.map(({ x, r }) => x - r)),
+      Math.min(...nodes.map(({ y, r }) => y - r)),
+    ]
+    const [right, bottom] = [
+      Math.max(...nodes.map(({ x, r }) => x + r)),
+      Math.max(...nodes.map(({ y, r }) => y + r)),
+    ]
+    const map = document.querySelector('[data-picture=network]')?.closest('.area')
+    const coveredBy = [...document.querySelectorAll('.popup, .raised, p, button, [data-testid=preview]')]
+      .filter(
+        (one) =>
+          !map?.contains(one) && one.checkVisibility({ visibilityProperty: true }) && !one.closest('.aloud'),
+      )
+      .filter((one) => {
+        const box = one.getBoundingClientRect()
+        const [x, y] = [Math.max(box.left, left) + 1, Math.max(box.top, top) + 1]
+        if (x >= Math.min(box.right, right) || y >= Math.min(box.bottom, bottom)) return false
+        // An element that is scrolled out of its frame covers nothing.
+        return (
+          getComputedStyle(one).pointerEvents === 'none' || document.elementsFromPoint(x, y).includes(one)
+        )
+      })
+      .map((one) => one.textContent.trim().slice(0, 40))
+    return { height: Math.max(0, bottom - top), radius: Math.min(...nodes.map(({ r }) => r)), coveredBy }
+  })
+
 /** Resizes the page to each size, and expects that nothing is covered or cut off, and that the view has all that it `needs`. */
 export async function expectUncovered(
   page: Page,
@@ -313,7 +346,7 @@ export async function expectUncovered(
 }
 
 /** Waits until the elements and the drawn nodes have kept their positions for three frames. */
-async function settled(page: Page): Promise<void> {
+export async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const look = (): string =>
       JSON.stringify([

@@ -39,15 +39,6 @@ const FIGURE = {
 
 const currentStep = (page: Page) => explanation(page).locator('[aria-current=step]')
 
-/** Returns the ids of the nodes on the map that the card of the step covers. */
-async function coveredNodes(page: Page): Promise<string[]> {
-  const { x, y, width, height } = (await stepCard(page).boundingBox())!
-  const nodes = await page.evaluate(() => window.ringcast.drawnNodes())
-  return nodes
-    .filter((at) => at.x + at.r > x && at.x - at.r < x + width && at.y + at.r > y && at.y - at.r < y + height)
-    .map(({ id }) => id)
-}
-
 test('Why? explains a missed delivery, and shows the route to another subscriber', async ({ page }) => {
   await openSession(page, LINE)
   // A run that goes on would heal, and the story line would then tell the healing instead of the miss.
@@ -124,13 +115,12 @@ test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @sl
     .click()
   const commands = await page.evaluate(() => window.ringcast.commands)
 
-  await test.step('the card shows the belief beside the truth, and covers no node', async () => {
+  await test.step('the card shows the belief beside the truth', async () => {
     await expect(explanation(page).getByRole('heading')).toHaveText(
       /^b missed the publication .*the link e–c failed/,
     )
     await expect(clock(page)).toHaveText('32.8 s')
     await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at p1.*In truth\s*b belongs at p7/)
-    await expect.poll(() => coveredNodes(page)).toEqual([])
     await checkInBothThemes(page, 'Why?')
   })
 

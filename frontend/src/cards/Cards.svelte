@@ -119,6 +119,13 @@
     padding: 0 var(--inset);
     line-height: 1.2;
   }
+  /* The pictures must not move under the pointer that has asked for the preview. */
+  .row:not(.reserved) .below {
+    position: absolute;
+    inset: auto 0 0;
+    background: var(--paper);
+    pointer-events: none;
+  }
   @media (max-width: 640px) {
     .cards,
     .said {

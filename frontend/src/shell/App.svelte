@@ -349,14 +349,16 @@
     grid-template-columns: clamp(270px, 21vw, 360px) minmax(0, 1fr);
   }
   /* On a phone the lesson or the code lends the row for a card, so that the pictures stay in place. */
-  .page:has(:global(.cards.row > .card)) {
-    --lent: 62px;
-  }
-  .learning-below:not(:has(:global(.code-view))):has(:global(.cards.row > .card)) {
-    --lent: 100px;
-  }
-  .page :global(.cards.row:has(> .card)) {
-    min-height: var(--lent);
+  @media (max-width: 640px) {
+    .page:has(:global(.cards.row > .card)) {
+      --lent: 62px;
+    }
+    .learning-below:not(:has(:global(.code-view))):has(:global(.cards.row > .card)) {
+      --lent: 100px;
+    }
+    .page :global(.cards.row:not(.reserved):has(> .card)) {
+      min-height: var(--lent);
+    }
   }
   .work {
     display: flex;
@@ -390,7 +392,7 @@
       flex-direction: column;
     }
     .drawer {
-      flex-basis: 56%;
+      flex-basis: calc(54% - var(--lent));
       border-top: 1px solid var(--line);
     }
   }

@@ -39,6 +39,8 @@
   const LEGIBLE = 210
   /** In the introduction, the pictures have no legend and no cards, so they give up this much more height, px. */
   const LENT_TO_CHART = 130
+  /** The height of the legend, px. */
+  const LEGEND = 32
 
   let pictures = $state<ReturnType<typeof Pictures>>()
   let [width, height, stageWidth, stageHeight] = $state([innerWidth, innerHeight, innerWidth, innerHeight])
@@ -61,20 +63,23 @@
       !comparison.compares &&
       (!introduction.chapter || introduction.chapter === 'repair'),
   )
-  const room = $derived(stageHeight + (introduction.chapter ? LENT_TO_CHART : 0))
+  let belowHeight = $state(0)
+  /** A row for the cards that is higher than the legend is no room for the pictures. */
+  const room = $derived(
+    stageHeight - Math.max(0, belowHeight - LEGEND) + (introduction.chapter ? LENT_TO_CHART : 0),
+  )
   const layout = $derived(repairs ? repairLayout(stageWidth, room, ui.presenting) : null)
   /** The line about the steps of compared runs needs room to wrap. */
   const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair))
   /** Without a chart, the introduction keeps its row. */
   const fitted = $derived(introduction.chapter && !layout?.chart ? null : layout)
 
+  /** A phone has no room for the card of a step beside the drawer, which has the same explanation. */
+  const stepPlace = $derived(media.phone && ui.drawer ? 'hidden' : whyPlace(stageWidth, stageHeight))
   const hasCards = $derived(!introduction.chapter && !explains)
   const isBar = $derived(media.phone || stageWidth < NARROW)
-  /** Compared runs have no common heading, and a phone's code takes the room of the heading. */
-  const heading = $derived.by(() => {
-    if (!hasCards || comparison.compares || (ui.source && (media.phone || media.flat))) return null
-    return isBar ? 'sentence' : 'card'
-  })
+  /** What the map's heading holds. Compared runs have no common heading. */
+  const heading = $derived(!hasCards || comparison.compares ? null : isBar ? 'sentence' : 'card')
 
   /** The introduction explains its symbols itself, and a phone has room for them only in the row of the cards. */
   const hasLegend = $derived(
@@ -99,7 +104,7 @@
     ui.presenting && 'presenting',
     comparison.compares && 'compares',
     hasSwitch && 'switches',
-    explains && ['explains', `why-${whyPlace(stageWidth, stageHeight)}`],
+    explains && ['explains', `why-${stepPlace}`],
     heading && `holds-${heading}`,
     stageWidth < TWO_HEADINGS && 'one-heading',
     !tells && !introduction.chapter && 'silent',
@@ -129,8 +134,10 @@
   <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
     <Pictures bind:this={pictures} />
   </div>
-  {#if explains}<div class="step"><Lazy part={() => import('../why/WhyCard.svelte')} /></div>{/if}
-  <div class="below">
+  {#if explains}<div class="step" hidden={stepPlace === 'hidden'}>
+      <Lazy part={() => import('../why/WhyCard.svelte')} />
+    </div>{/if}
+  <div class="below" bind:clientHeight={belowHeight}>
     {#if hasCards}
       <Cards {heading} {isBar}>
         {#if !ui.tint && (hasLegend || media.phone)}<Legend />{/if}
@@ -249,6 +256,8 @@
     justify-content: center;
     min-width: 0;
     container: story / size;
+    /* The targets of its buttons reach into the next row. */
+    z-index: 1;
   }
   .switch {
     display: flex;

@@ -106,7 +106,10 @@
   }
   /* Beside the publication's title, only a letter or two of the text would fit. *More* has the text. */
   @container story (max-height: 100px) and (max-width: 480px) {
-    .publication :global(.text) {
+    .place.publication {
+      grid-template-columns: var(--indent) minmax(0, max-content) minmax(max-content, 1fr) auto;
+    }
+    .publication :global(.note .text) {
       width: 0;
     }
   }

@@ -340,6 +340,28 @@
       max-width: 8em;
     }
   }
+  /* A finger gets a target of 44 px. Where two rows of buttons meet, the upper targets reach up and the lower ones down. */
+  @media (max-width: 640px), (pointer: coarse) {
+    .story-line :global(:is(.link, .main button):not(dialog *)) {
+      position: relative;
+      min-width: 36px;
+    }
+    .story-line :global(:is(.link, .main button):not(dialog *)::after) {
+      content: '';
+      position: absolute;
+      inset: var(--reach, 4px -4px auto);
+      height: 44px;
+    }
+    .main,
+    .places :global(.step > .actions) {
+      --reach: auto -4px 0;
+    }
+    @container story (max-height: 100px) {
+      .places :global(.step) {
+        --reach: auto -4px 0;
+      }
+    }
+  }
   @container story (max-height: 60px) {
     .story-line {
       --sentence: 17px;
@@ -451,6 +473,20 @@
       --apart: 3px;
       font-size: 13px;
       line-height: 18px;
+    }
+  }
+  /* The buttons of a title grow upwards, and those of the text downwards, so that they do not overlap. */
+  @container story (min-height: 101px) {
+    .places :global(.actions .link) {
+      margin-block: calc(1lh - 24px) 0;
+      padding-block: calc(24px - 1lh) 0;
+    }
+    .places .second :global(.link:not(dialog *)) {
+      margin-block: 0 calc(1lh - 24px);
+      padding-block: 0 calc(24px - 1lh);
+    }
+    .places .fixed {
+      margin-bottom: 3px;
     }
   }
   @container story (max-width: 560px) and (min-height: 168px) {
