@@ -112,12 +112,11 @@ test('each panel of a run leaves the network its room @slow @covers:layout', asy
 
   await stepTo(page, 28)
   await expect(preview).toContainText('From G')
-  await expectRoom('the preview after a fault', preview)
+  await expectRoom('the chart and the preview after a fault', preview, page.locator('[data-saved=repair]'))
   await clickNode(page, 'F')
   await page.keyboard.press('p')
   await page.keyboard.press('Escape')
   await stepTo(page, 30)
-  await expectRoom('the chart', whyLink(page))
   await clickNode(page, 'K')
   await expectRoom('the card of a node', preview, card(page))
   await expectSomeRoom('the details', (await showDetails(page)).getByRole('tab').first())

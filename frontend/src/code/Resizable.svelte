@@ -142,7 +142,7 @@
   /* On a phone, a structure is only as wide as the stage is high. */
   @media (max-width: 640px) {
     :global(.split:has(.maps:not(.compared) .pictures[data-pane='overlay'])) > .under {
-      --share: 46%;
+      --share: 44%;
     }
   }
   .edge {

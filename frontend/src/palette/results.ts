@@ -40,13 +40,14 @@ function requested(text: string): Command[] {
     ...nodes.filter((v) => !shown.world.removed?.has(v)).map((node) => ({ node })),
     ...found.links.filter((k) => !isAway(shown.model, k)).map((link) => ({ link })),
   ]
-  // The keys act on the selection, and the title of a target is no part of an action's name.
   return targets
-    .flatMap((target) =>
-      commandsOn(target, shown)
-        .filter((command) => findCommands([{ ...command, group: 'from on' }], action).length)
-        .map((command) => Object.assign(command, { hint: command.group, group: 'Actions', keys: [] })),
-    )
+    .flatMap((target) => {
+      // The title of the target is no part of an action's name, and the keys act on the selection.
+      const best = commandsOn(target, shown).find(
+        (one) => findCommands([{ ...one, group: 'from on' }], action).length,
+      )
+      return best ? [{ ...best, label: `${best.group}: ${best.label}`, group: 'Actions', keys: [] }] : []
+    })
     .slice(0, 2 * MOST)
 }
 
