@@ -105,7 +105,7 @@ test('the story line reports a cut link, the missed publication and the healing 
   await test.step('the healing is told, and undo takes the whole story back', async () => {
     await stepTo(page, 59)
     await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.\s*$/)
-    await expect(latestPublication(page)).toContainText('The last miss was 9.0 s after the fault.')
+    await expect(latestPublication(page)).toContainText('were missed, the last 9.0 s after the fault.')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(status(page)).toContainText('The tree now uses the link c–d.')
     await undo(page)

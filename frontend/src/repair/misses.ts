@@ -52,5 +52,5 @@ export function missesText(
   const last = total.missed > 1 ? 'the last ' : ''
   if (lastMissed.t < from_s) return `${missed}, ${total.missed > 1 ? 'all ' : ''}published before ${origin}.`
   const delay = timeText(lastMissed.t - from_s)
-  return `${missed}, ${last}${delay.startsWith('0.0 s') ? 'at the time of' : `${delay} after`} ${origin}.`
+  return `${missed}, ${last}${lastMissed.t - from_s < 0.05 ? 'at the time of' : `${delay} after`} ${origin}.`
 }

@@ -29,7 +29,7 @@ export interface LatestEvent {
   isEarlier?: boolean
 }
 
-export const agoText = (age: number): string => (age < INSTANT_S ? 'just now' : `${timeText(age)} ago`)
+const agoText = (age: number): string => (age < INSTANT_S ? 'just now' : `${timeText(age)} ago`)
 
 /** Adds how long ago something happened. A comma keeps that time apart from a number, a duration, or a name that ends with a digit. */
 function dated(clause: Words, age: number, { own }: Pick<Deed, 'own'>): Words {

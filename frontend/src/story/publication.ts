@@ -67,7 +67,7 @@ export function publicationClause(p: Publication, name: Name, { own, earlier }: 
 export function publicationDetails(
   p: Publication,
   hasFailed: (id: string) => boolean,
-  { hasToldAway = false } = {},
+  hasToldAway = false,
 ): string[] {
   const { arrived, kept } = outcomeOf(p)
   const failed = idsOf(p, { state: 'on-its-way', expected: true }).filter(hasFailed).length

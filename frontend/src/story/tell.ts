@@ -26,12 +26,9 @@ function alarmOf({ facts, playback }: Scene): Told | null {
   if (playback.hurrying && playback.present === null)
     return told('hurrying', 'the run is hurrying through its start-up')
   if (!storm) return summary.alive ? null : told('empty', 'all nodes are switched off')
+  const grown = `has caused a message storm, with ${count(storm)} transmissions so far`
   // A counterexample states the count at its failure, and pauses just before it.
-  if (failure) return told('storm', 'one publication is sent again and again')
-  return told(
-    'storm',
-    `one publication has caused a message storm, with ${count(storm)} transmissions so far`,
-  )
+  return told('storm', `one publication ${failure ? 'is sent again and again' : grown}`)
 }
 
 /** Returns the statement that leads the quiet layout. */
@@ -79,12 +76,8 @@ function inPlaces(scene: Scene, headline: Told, step: Status, event: LatestEvent
 function ofMoment(scene: Scene): Story {
   const event = eventOf(scene)
   const [verdict, step, alarm] = [verdictOf(scene, event), stepOf(scene, event), alarmOf(scene)]
-  const headline = {
-    words: event.words,
-    deeds: event.deeds,
-    verdict,
-    key: joined(event.key, verdict?.tone ?? false),
-  }
+  const { words, deeds, key } = event
+  const headline = { words, deeds, verdict, key: verdict ? `${key} ${verdict.tone}` : key }
   return scene.hasChart && !alarm
     ? inPlaces(scene, headline, step, event)
     : quietly(scene, alarm ?? leadOf(scene, headline), step)
@@ -163,15 +156,12 @@ export function tell(scene: Scene): Story {
   // Every seek replays a little, so the past comes first and stays while the user drags through it.
   if (playback.present !== null)
     return inThePast(scene, comparing ? compared(scene, comparing) : ofMoment(scene), playback.present)
-  if (facts.replaying !== null)
-    return {
-      main: told('', `the run is being simulated up to ${timeText(facts.replaying)}`),
-      // After an undo, the last frame of the old branch is shown until the first frame of the replay arrives.
-      status: noted(
-        'unchecked',
-        `${facts.summary.t > facts.replaying ? 'The pictures still show' : 'It has reached'} ${timeText(facts.summary.t)}.`,
-      ),
-    }
+  if (facts.replaying !== null) {
+    // After an undo, the last frame of the old branch is shown until the first frame of the replay arrives.
+    const progress = facts.summary.t > facts.replaying ? 'The pictures still show' : 'It has reached'
+    const main = told('', `the run is being simulated up to ${timeText(facts.replaying)}`)
+    return { main, status: noted('unchecked', `${progress} ${timeText(facts.summary.t)}.`) }
+  }
   if (facts.stopped) {
     const isStorm = facts.stopped.kind === 'message-storm'
     return {
