@@ -31,7 +31,7 @@
     ],
     [['/'], 'Select a link: search for its two ends, such as “G J”, or for a node to list its links'],
     [['M', 'arrows'], 'Move the selected node, with Shift in small steps. Enter leaves it there.'],
-    [['E'], 'Explain the next arc of the ring, and with Shift the previous arc'],
+    [['E'], 'Explain the ring’s next arc or entry, and with Shift the previous one'],
     [['+', '−', '0'], 'Zoom in, zoom out, show everything'],
     [['Shift', 'arrows'], 'Pan'],
   ]

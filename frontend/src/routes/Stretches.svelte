@@ -82,7 +82,7 @@
       ...(candidate >= 0 ? [ENTRY_SYMBOLS.candidate] : []),
     ]
   })
-  const ask = $derived(`${media.touch ? 'Tap' : 'Point at'} a position to see its entry`)
+  const ask = $derived(`${media.touch ? 'Tap' : 'Point at'} a position to see its entry.`)
   const told: ShownBand = {
     get shown() {
       return shown
@@ -96,11 +96,11 @@
     isOfEntries: true,
     get hint() {
       return leases
-        ? `${ask} for the next subscriber.`
+        ? ask
         : 'Each position stores only the next subscriber clockwise, other than its own node.'
     },
     get brief() {
-      return leases ? `${ask}.` : 'Each position stores the next subscriber.'
+      return leases ? ask : 'Each position stores the next subscriber.'
     },
     shade: null,
     mapHint: '',

@@ -1,4 +1,5 @@
 /** Breaks the card of an entry into lines that fit an area, such as the inside of a ring. It paints nothing. */
+import { middleOf } from '../canvas/room'
 import type { Box } from '../util/box'
 import type { EntryCard, Phrase } from './leaseWords'
 
@@ -28,13 +29,15 @@ const [LINE, GAP, BAR_HEIGHT, NARROWEST_BAR, WIDEST_BAR] = [1.27, 0.45, 3.1, 10.
 /** A line has at most this width, in em. */
 const WIDEST = 21
 
-/** Returns the disc around a point, without the boxes that are `taken`. */
-export function disc(x: number, y: number, radius: number, taken: readonly Box[]): Area {
+/** Returns the ellipse that fills a box, without the boxes that are `taken`. */
+export function ellipse(around: Box, taken: readonly Box[]): Area {
+  const { x, y } = middleOf(around)
   return {
-    top: y - radius,
-    bottom: y + radius,
+    top: around.top,
+    bottom: around.bottom,
     between(top, bottom) {
-      const half = Math.sqrt(Math.max(0, radius ** 2 - Math.max(y - top, bottom - y) ** 2))
+      const height = Math.max(y - top, bottom - y) / (around.bottom - y)
+      const half = (around.right - x) * Math.sqrt(Math.max(0, 1 - height ** 2))
       let [left, right] = [x - half, x + half]
       for (const box of taken)
         if (box.top < bottom && box.bottom > top && box.left < right && box.right > left)
@@ -51,12 +54,19 @@ export const rectangle = ({ left, top, right, bottom }: Box): Area => ({
   between: () => [left, right],
 })
 
-/** Splits a paragraph at the places where a line may end. A number keeps its unit, and a coloured name its position. */
-function wordsOf(paragraph: readonly Phrase[]): Phrase[][] {
+/** A line may end after a space, but a number keeps its unit. A line of the head rather ends after a comma. */
+const [SPACES, COMMAS] = [/(?<= )(?!s\b)/, /(?<=, )/]
+
+/** Splits a paragraph at the places where a line may end. A coloured name stays with its position if that `fits`. */
+function wordsOf(
+  paragraph: readonly Phrase[],
+  breaks: RegExp,
+  fits: (phrase: Phrase) => boolean,
+): Phrase[][] {
   const words: Phrase[][] = []
   for (const phrase of paragraph) {
-    const isWhole = phrase.tone === 'old' || phrase.tone === 'new'
-    for (const text of isWhole ? [phrase.text] : phrase.text.split(/(?<= )(?!s\b)/)) {
+    const isName = phrase.tone === 'old' || phrase.tone === 'new'
+    for (const text of phrase.text.split(fits(phrase) ? (isName ? COMMAS : breaks) : SPACES)) {
       const last = words.at(-1)
       if (last && !last.at(-1)!.text.endsWith(' ')) last.push({ ...phrase, text })
       else words.push([{ ...phrase, text }])
@@ -113,13 +123,14 @@ function flow(
     }
     return true
   }
-  // The title stays in one line.
-  if (!card.head.every((line, k) => write(k ? wordsOf(line) : [[...line]]))) return undefined
+  const [from, to] = area.between((top + end - font) / 2, (top + end + font) / 2)
+  const fits = (phrase: Phrase): boolean => ruler(phrase, font) <= Math.min(0.85 * (to - from), WIDEST * font)
+  if (!card.head.every((line) => write(wordsOf(line, COMMAS, fits)))) return undefined
   const bar = card.bar ? row(BAR_HEIGHT * font, NARROWEST_BAR * font, WIDEST_BAR * font) : undefined
   if (card.bar && !bar) return undefined
   for (const note of card.notes) {
     y += GAP * font
-    if (!write(wordsOf(note))) return undefined
+    if (!write(wordsOf(note, SPACES, fits))) return undefined
   }
   return { font, lines, bar }
 }
@@ -136,11 +147,21 @@ export function layOutCard(
 ): CardLayout | undefined {
   const middle = (area.top + area.bottom) / 2
   for (let notes = card.notes.length; notes >= 0; notes--)
-    for (const font of fonts)
-      for (let half = 1.5 * font; middle - half >= area.top; half += font / 2) {
-        const shorter = { ...card, notes: card.notes.slice(0, notes) }
-        const layout = flow(shorter, area, font, ruler, middle - half, middle + half)
-        if (layout) return layout
+    for (const font of fonts) {
+      const shorter = { ...card, notes: card.notes.slice(0, notes) }
+      const within = (half: number): CardLayout | undefined =>
+        flow(shorter, area, font, ruler, middle - half, middle + half)
+      const loose = within(middle - area.top)
+      if (!loose) continue
+      for (
+        let half = (LINE * font * (loose.lines.length - 2)) / 2;
+        half < middle - area.top;
+        half += font / 2
+      ) {
+        const tight = within(half)
+        if (tight) return tight
       }
+      return loose
+    }
   return undefined
 }

@@ -6,11 +6,11 @@ import { markSize } from '../canvas/overlay/nodes'
 import { positionText } from '../canvas/overlay/ringGround'
 import { fontOf, rimOf } from '../canvas/overlay/ringLayout'
 import { fill, polyline, setFont, stroke, strokeLine } from '../canvas/pen'
-import { boxAround, clamp } from '../canvas/room'
+import { boxAround, clamp, overlap } from '../canvas/room'
 import type { Ink, Theme } from '../canvas/theme'
 import type { Box } from '../util/box'
 import { sortBy } from '../util/lists'
-import { disc, layOutCard, rectangle, type Area, type Ruler } from './cardLayout'
+import { ellipse, layOutCard, rectangle, type Area, type Ruler } from './cardLayout'
 import { marksOf, type AgeBar, type EntryCard, type Phrase } from './leaseWords'
 import { styleOf } from './stretchPainter'
 
@@ -31,8 +31,6 @@ const weightOf = ({ tone }: Phrase): number => (tone && tone !== 'rule' ? 650 : 
 /** Returns the radius inside the marks of a ring, where its numbers end. */
 const insideMarks = ({ scene, drawing }: Figure, { g }: Band): number =>
   g.radius - rimOf(markSize(scene, drawing.room)) - 1
-const insideNumbers = (figure: Figure, band: Band): number =>
-  insideMarks(figure, band) - 2.2 * fontOf(figure.scene)
 
 /** Returns the width that the card needs beside the ring, in a picture of this width; 0: it stands inside. */
 export function widthBeside({ scene, drawing, seats, failed }: Figure, width: number): number {
@@ -47,10 +45,12 @@ export function widthBeside({ scene, drawing, seats, failed }: Figure, width: nu
 
 function areaOf(figure: Figure, band: Band, beside: number, taken: readonly Box[]): Area {
   const { cx, cy } = band.g
-  if (!beside) return disc(cx, cy, insideNumbers(figure, band), taken)
+  const [radius, font] = [insideMarks(figure, band), fontOf(figure.scene)]
+  // The numbers of the positions are wider than they are high.
+  if (!beside) return ellipse(boxAround({ x: cx, y: cy }, radius - 2.2 * font, radius - font), taken)
   const { top, bottom } = figure.scene.box
   const left = cx + band.outer + GAP
-  return rectangle({ left, right: left + beside - GAP, top, bottom })
+  return rectangle({ left, right: left + beside - GAP - 2, top, bottom })
 }
 
 function paintBar(ctx: CanvasRenderingContext2D, theme: Theme, bar: AgeBar, box: Box, font: number): void {
@@ -105,7 +105,9 @@ export function paintCard(
     }
     return widths.get(key)!
   }
-  const fonts = FONTS.map((font) => font * theme.scale)
+  const fonts = FONTS.map((font) => font * theme.scale).filter(
+    (font) => beside || font <= fontOf(figure.scene) + 2,
+  )
   const layout = layOutCard(card, areaOf(figure, band, beside, taken), fonts, ruler)
   if (!layout) return []
   const { font, lines, bar } = layout
@@ -113,7 +115,7 @@ export function paintCard(
   // Routes and shortcuts run through the inside of the ring.
   ctx.beginPath()
   for (const { left, top, right, bottom } of boxes)
-    ctx.rect(left - 4, top - 3, right - left + 8, bottom - top + 6)
+    ctx.rect(left - 2, top - 1, right - left + 4, bottom - top + 2)
   ctx.globalAlpha = 0.92
   fill(ctx, theme.color.paper)
   ctx.globalAlpha = 1
@@ -129,7 +131,7 @@ export function paintCard(
   return boxes
 }
 
-/** Marks the position of the card's entry with its number on a dark ground. Returns the box of that number. */
+/** Marks the position of the card's entry with its number, which replaces the numbers that it touches. Returns its box. */
 export function paintPosition(
   ctx: CanvasRenderingContext2D,
   figure: Figure,
@@ -143,6 +145,10 @@ export function paintPosition(
   const flat = Math.abs(Math.cos(band.g.angle(position)))
   const at = band.g.at(position, insideMarks(figure, band) + 2 - flat * halfWidth - (1 - flat) * halfHeight)
   const box = boxAround(at, halfWidth, halfHeight)
+  ctx.fillStyle = theme.color.paper
+  for (const { left, top, right, bottom } of figure.drawing.texts?.filter((other) => overlap(box, other)) ??
+    [])
+    ctx.fillRect(left - 1, top - 1, right - left + 2, bottom - top + 3)
   ctx.beginPath()
   ctx.roundRect(box.left, box.top, 2 * halfWidth, 2 * halfHeight, 4)
   fill(ctx, theme.color.ink)

@@ -1,5 +1,5 @@
 /** Words one entry with its lease and its candidate. Every state is the engine's, and every rule is the protocol's text. */
-import { called, capitalise, secondsText } from '../util/format'
+import { called, capitalise, isAmbiguous, secondsText } from '../util/format'
 import type { EntryLease, RingEntry } from '../wire/messages.gen'
 import type { Named } from './migrationWords'
 import type { Leases } from './stretches'
@@ -99,7 +99,8 @@ function candidacy(world: Named, entry: RingEntry, { rules }: Leases, now: numbe
 export function entryCard(world: Named, entry: RingEntry, leases: Leases, now: number): EntryCard {
   const { node, position, lease, is_wrong, candidate } = entry
   const { rules, left } = leases
-  const title = capitalise(`${called(world.names[node] ?? '?')}’s entry at p${position}`)
+  const name = world.names[node] ?? '?'
+  const title = `${isAmbiguous(name) ? `Node ${name}` : name}’s entry at p${position}`
   const head: Phrase[][] = [[{ text: title, tone: 'strong' }], pointsAt(world, entry)]
   const past = replacement(world, entry, leases)
   if (!lease) return { head, bar: null, notes: past }

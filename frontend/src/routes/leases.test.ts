@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
 import type { EntryLease, LeaseRules, RingEntry, Routes, Unsubscription } from '../wire/messages.gen'
-import { disc, layOutCard, rectangle, type Ruler } from './cardLayout'
+import { ellipse, layOutCard, rectangle, type Ruler } from './cardLayout'
 import { nextChoice, type Choice } from './choice'
 import { cardText, entryCard } from './leaseWords'
 import { candidatesOf, Entries, type Leases } from './stretches'
@@ -139,6 +139,13 @@ describe('the card of an entry', () => {
     expect(cardText(entryCard(world, one, leases, 49.5))).toBe(`B’s entry at p1 ${text}`)
   })
 
+  it.each([
+    ['r', 'r’s entry at p0'],
+    ['7', 'Node 7’s entry at p0'],
+  ])('keeps the name %s as it is', (name, title) => {
+    expect(cardText(entryCard({ ids: [name], names: [name] }, entry(0, {}), REPAIR, 0))).toContain(title)
+  })
+
   it('shows no age that contradicts the state, while the clock is ahead of the message', () => {
     expect(entryCard(world, old(1, { lease: lease('fresh') }), LEFT, 49.5).bar).toMatchObject({ age_s: 4 })
   })
@@ -148,12 +155,19 @@ describe('the card of an entry', () => {
 
   it('stays inside the ring, and clear of what is drawn there', () => {
     const sign = boxAround({ x: 70, y: 20 }, 8)
-    const { lines, bar } = layOutCard(card, disc(0, 0, 125, [sign]), [13, 11], ruler)!
+    const { lines, bar } = layOutCard(card, ellipse(boxAround({ x: 0, y: 0 }, 125), [sign]), [13, 11], ruler)!
     expect(lines.at(-1)?.pieces.at(-1)?.text).toBe('<stale>')
     for (const box of [...lines, bar!]) {
       expect(Math.hypot(Math.max(-box.left, box.right), Math.max(-box.top, box.bottom))).toBeLessThan(125.01)
       expect(overlap(box, sign)).toBe(false)
     }
+  })
+
+  it('breaks a long name instead of leaving the card out', () => {
+    const names = NAMES.map((name) => `Sports centre ${name}`)
+    const long = entryCard({ ids: NAMES, names }, old(1, { lease: lease('stale') }), LEFT, 49.5)
+    const { lines } = layOutCard(long, rectangle({ left: 0, top: 0, right: 120, bottom: 300 }), [11], ruler)!
+    expect(lines.filter(({ left, right }) => left < 0 || right > 120)).toEqual([])
   })
 
   it('leaves out its last notes before its bar', () => {

@@ -95,9 +95,10 @@ export class StretchLayer implements BandLayer {
     if (!entries || !pointed || !band) return []
     const { theme, world, state } = figure.scene
     if (!entries.leases) return paintEntry(ctx, figure, band.g, pointed, entryText(world, entries, pointed))
-    if (this.isOnLanes) frameEntry(ctx, theme, band, pointed.position)
+    if (this.isOnLanes && pointed.is_wrong && entries.leases.rules?.candidate_text)
+      frameEntry(ctx, theme, band, pointed.position)
     const card = entryCard(world, pointed, entries.leases, state.t)
-    const boxes = paintCard(ctx, figure, band, card, this.beside, taken)
-    return [...boxes, paintPosition(ctx, figure, band, pointed.position)]
+    const number = paintPosition(ctx, figure, band, pointed.position)
+    return [number, ...paintCard(ctx, figure, band, card, this.beside, [...taken, number])]
   }
 }

@@ -26,7 +26,9 @@ export function bandOf({ drawing, seats }: Figure, { node, position }: RingEntry
 }
 
 /** Returns the lane of the entries, and the lane outside it. */
-export function lanesOf({ g, inner, outer }: Band, scale: number): [Band, Band] {
+export function lanesOf(band: Band, scale: number): [Band, Band] {
+  const { g, outer } = band
+  const inner = Math.min(band.inner, outer + OVERHANG - 2 * NARROWEST)
   const pitch = clamp((outer + OVERHANG - inner) / 2, NARROWEST, WIDEST * scale)
   const width = pitch - (pitch > 14 ? 2 : 1)
   return [
@@ -94,15 +96,14 @@ export function paintPositions(ctx: CanvasRenderingContext2D, figure: Figure, en
   }
 }
 
-/** Frames the part of both lanes that belongs to one position. */
+/** Frames the part of the candidates' lane that belongs to one position, even if that is a gap. */
 export function frameEntry(
   ctx: CanvasRenderingContext2D,
   { color, scale }: Theme,
   band: Band,
   position: number,
 ): void {
-  const { g, inner } = band
-  const { outer } = lanesOf(band, scale)[1]
+  const [, { g, inner, outer }] = lanesOf(band, scale)
   const [from, to] = [g.angle(position - LEAD), g.angle(position + 1 - LEAD)]
   ctx.beginPath()
   ctx.arc(g.cx, g.cy, outer + 1, from, to)

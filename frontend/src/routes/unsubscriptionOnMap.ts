@@ -3,19 +3,48 @@ import { haloOf, type Scene, type TintPainter } from '../canvas/map/scene'
 import { trailWidth } from '../canvas/map/traffic'
 import { circle, lineBetween, stroke } from '../canvas/pen'
 import type { Label } from '../canvas/sketch/labels'
-import type { Anchor } from '../canvas/types'
-import { plural } from '../util/format'
+import type { Box } from '../util/box'
+import { count, plural } from '../util/format'
 import type { Unsubscription } from '../wire/messages.gen'
 import { isDrawn, traceDirection, writeLabels, type Hop } from './onMap'
 import { WASTED } from './symbols'
 
 const MOST_LABELS = 3
+/** The label of the wasted hops is tried beside so many of them. */
+const MOST_TRIED = 4
+
+const isOnMap = (scene: Scene, hop: Hop): boolean => hop.every((v) => isDrawn(scene, v))
+
+/** Counts the wasted hops beside the first of them that has room, in fewer words if necessary. Returns the label's box. */
+function labelWaste(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  hops: readonly Hop[],
+  taken: readonly Box[],
+): Box[] {
+  const { sx, sy } = scene
+  const label: Label = { text: plural(hops.length, 'transmission'), detail: WASTED[1], ink: 'wrong-ink' }
+  const middles = hops
+    .filter((hop) => isOnMap(scene, hop))
+    .slice(0, MOST_TRIED)
+    .map(([a = -1, b = -1]) => ({
+      x: (sx[a]! + sx[b]!) / 2,
+      y: (sy[a]! + sy[b]!) / 2,
+      r: 2 * trailWidth(scene),
+    }))
+  const brief: Label = { text: `${count(hops.length)} served nobody`, ink: 'wrong-ink' }
+  for (const one of [label, brief, { ...brief, isRequired: true }])
+    for (const middle of middles) {
+      const boxes = writeLabels(ctx, scene, [[middle, one]], hops, taken)
+      if (boxes.length) return boxes
+    }
+  return []
+}
 
 export function unsubscriptionOnMap({ nodes, old }: Unsubscription): TintPainter {
   /** Returns the wasted hops of the publication whose route the map draws. */
   const wastedOn = ({ publication }: Scene): Hop[] =>
     old?.publications.find(({ number }) => number === publication)?.route ?? []
-  const isOnMap = (scene: Scene, hop: Hop): boolean => hop.every((v) => isDrawn(scene, v))
 
   const painter: TintPainter = (ctx, scene) => {
     const { color } = scene.theme
@@ -33,18 +62,12 @@ export function unsubscriptionOnMap({ nodes, old }: Unsubscription): TintPainter
     }
   }
   painter.above = (ctx, scene, taken) => {
-    const { sx, sy } = scene
     const hops = wastedOn(scene)
+    const boxes = labelWaste(ctx, scene, hops, taken)
     const labels = nodes
       .slice(-MOST_LABELS)
-      .map((v): [number | Anchor, Label] => [v, { text: 'unsubscribed', ink: 'sub', isRequired: true }])
-    const [a = -1, b = -1] = hops[(hops.length - 1) >> 1] ?? []
-    if (isOnMap(scene, [a, b])) {
-      const middle = { x: (sx[a]! + sx[b]!) / 2, y: (sy[a]! + sy[b]!) / 2, r: 2 * trailWidth(scene) }
-      const [text, detail] = [plural(hops.length, 'transmission'), WASTED[1]]
-      labels.push([middle, { text, detail, ink: 'wrong-ink', isRequired: true }])
-    }
-    return writeLabels(ctx, scene, labels, hops, taken)
+      .map((v): [number, Label] => [v, { text: 'unsubscribed', ink: 'sub', isRequired: true }])
+    return [...boxes, ...writeLabels(ctx, scene, labels, hops, [...taken, ...boxes])]
   }
   painter.legend = (scene) => (wastedOn(scene).length ? [WASTED] : [])
   return painter

@@ -52,6 +52,8 @@ export interface Focus {
   sketch?: Sketch | null
   /** The node under the pointer, even if a sketch marks it in its own way; -1: none. */
   underPointer?: number
+  /** The band shows leases, whose labels the publisher's caption would cover. */
+  hasLeases?: boolean
 }
 
 export interface Label extends Point {

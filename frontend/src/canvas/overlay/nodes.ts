@@ -308,7 +308,7 @@ export class Marks {
   /** Returns the caption beside a mark, such as "switched off", and its colour; undefined: it has none. */
   private captionOf(
     { at, seat, traits }: Mark,
-    { marked, sketch }: Focus,
+    { marked, sketch, hasLeases }: Focus,
   ): { text: string; ink: Ink } | undefined {
     if (
       !this.named &&
@@ -319,7 +319,7 @@ export class Marks {
     const name = this.named ? '' : `${this.scene.world.names[seat.node]} `
     if (traits & TRAIT.failed) return { text: `${name}switched off`, ink: 'ink' }
     if (traits & TRAIT.special) return { text: name + marked.roles.get(seat.node), ink: 'sub' }
-    if (this.named) return undefined
+    if (this.named || (hasLeases && traits & TRAIT.publisher)) return undefined
     return traits & TRAIT.publisher && !sketch?.isHypothetical
       ? { text: `${name}publishes`, ink: 'pub' }
       : { text: name.trim(), ink: 'ink' }

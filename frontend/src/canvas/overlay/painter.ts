@@ -59,6 +59,7 @@ export function paintLive(
     marked,
     sketch,
     underPointer,
+    hasLeases: figure.hasLeases,
   }
   const focused = figure.drawing.paintFocus?.(ctx, shown) ?? []
   const route = routeOf(figure, paths, moment)
@@ -87,7 +88,7 @@ export function paintLive(
   for (const { link: k, curve } of failed)
     if (isCut(figure.scene, k)) taken.push(boxAround(along(curve, 0.5), figure.sign))
   for (const v of new Set([hoveredNode, ...pointed, node])) {
-    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher)
+    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher && !figure.hasLeases)
     lines.push(...tiesOf(figure, v))
   }
   if (sketch)
