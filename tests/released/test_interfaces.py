@@ -125,6 +125,8 @@ def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
         # That version counted the frames that were never sent, and not the copies in flight at the fault.
         assert flooding["upkeep_per_s"] < old.pop("upkeep_per_s") == old["metrics"].pop("upkeep_per_s")
         assert flooding["healings"][1]["expected"] > old["healings"][1].pop("expected")
+        # The main run has no judge, and one more of its deliveries was in flight at the fault.
+        then["values"]["runs"][name.split("/")[1]]["healings"][1]["expected"] = 2
     for count in WITHOUT_RETRIES.get(name, ()):
         assert now[count] > then["values"][count]
         then = then | {"values": without(then["values"], count)}
