@@ -4,7 +4,7 @@ import type { Band } from '../canvas/overlay/band'
 import type { Figure } from '../canvas/overlay/figure'
 import { markSize } from '../canvas/overlay/nodes'
 import { positionText } from '../canvas/overlay/ringGround'
-import { fontOf, rimOf } from '../canvas/overlay/ringLayout'
+import { circleIn, fontOf, rimOf, roomOn } from '../canvas/overlay/ringLayout'
 import { fill, polyline, setFont, stroke, strokeLine } from '../canvas/pen'
 import { boxAround, clamp, overlap } from '../canvas/room'
 import type { Ink, Theme } from '../canvas/theme'
@@ -14,8 +14,10 @@ import { ellipse, layOutCard, rectangle, type Area, type Ruler } from './cardLay
 import { marksOf, type AgeBar, type EntryCard, type Phrase } from './leaseWords'
 import { styleOf } from './stretchPainter'
 
-/** A ring of the first size holds a whole card, and a ring of the second size the card's first lines, px. */
-const [ROOMY, TIGHT] = [390, 330]
+/** Inside a ring's numbers, the first radius holds a candidate and its meaning, and the second a card's first lines, px. */
+const [ROOMY, TIGHT] = [100, 90]
+/** The width of a position's number, in em. */
+const NUMBER = 2.2
 /** Beside the ring, a card has a width in this range, px. */
 const [NARROWEST, WIDEST] = [136, 230]
 /** The gap between the band and a card beside it, px. */
@@ -36,10 +38,13 @@ const insideMarks = ({ scene, drawing }: Figure, { g }: Band): number =>
 export function widthBeside({ scene, drawing, seats, failed }: Figure, width: number): number {
   const { box, theme } = scene
   const side = Math.min(box.right - box.left, box.bottom - box.top)
+  // The drawn ring may have shrunk for the card, so the decision rests on a ring that has the whole picture.
+  const { g } = circleIn({ ...scene, banded: true, beside: 0 }, box, drawing.seats.length, false, false)
+  const inside = g.radius - rimOf(markSize(scene, roomOn(g))) - NUMBER * fontOf(scene)
   const isOccupied = seats.length > drawing.seats.length || failed.some(({ link }) => isCut(scene, link))
   const spare = Math.floor(width - side - 3 * GAP)
   const least = spare < NARROWEST * theme.scale ? TIGHT : isOccupied ? Infinity : ROOMY
-  if (drawing.laps?.length !== 1 || side >= least * theme.scale) return 0
+  if (drawing.laps?.length !== 1 || inside >= least * theme.scale) return 0
   return clamp(spare, NARROWEST * theme.scale, WIDEST * theme.scale) + GAP
 }
 
@@ -47,7 +52,7 @@ function areaOf(figure: Figure, band: Band, beside: number, taken: readonly Box[
   const { cx, cy } = band.g
   const [radius, font] = [insideMarks(figure, band), fontOf(figure.scene)]
   // The numbers of the positions are wider than they are high.
-  if (!beside) return ellipse(boxAround({ x: cx, y: cy }, radius - 2.2 * font, radius - font), taken)
+  if (!beside) return ellipse(boxAround({ x: cx, y: cy }, radius - NUMBER * font, radius - font), taken)
   const { top, bottom } = figure.scene.box
   const left = cx + band.outer + GAP
   return rectangle({ left, right: left + beside - GAP - 2, top, bottom })

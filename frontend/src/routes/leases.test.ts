@@ -1,8 +1,13 @@
 /** Tests the band, the words and the layout of entries with leases, and which entry is explained. */
 import { describe, expect, it } from 'vitest'
+import { FakeBrowser } from '../canvas/browserFixture'
+import { Figure } from '../canvas/overlay/figure'
+import { RING } from '../canvas/overlay/ring'
+import { example, sceneOf } from '../canvas/overlay/ringFixture'
 import { boxAround, overlap } from '../canvas/room'
 import type { EntryLease, LeaseRules, RingEntry, Routes, Unsubscription } from '../wire/messages.gen'
 import { ellipse, layOutCard, rectangle, type Ruler } from './cardLayout'
+import { paintCard, widthBeside } from './cardPainter'
 import { nextChoice, type Choice } from './choice'
 import { cardText, entryCard } from './leaseWords'
 import { candidatesOf, Entries, type Leases } from './stretches'
@@ -202,3 +207,27 @@ it('explains the oldest entry until a route is wasted, and then stays with its e
   choice = { node: 3, position: 3, episode: 45, by: 'user' }
   expect([routesOf(1, true), routesOf(1, true, 60)].map(follow)).toEqual([3, 1])
 })
+
+it.each([
+  [640, 420],
+  [683, 290],
+  [485, 378],
+  [390, 330],
+  [390, 520],
+])(
+  'finds room for the bar and the candidate in a picture of %i × %i px, whatever the size of the marks',
+  (width, height) => {
+    const ctx = new FakeBrowser().element().getContext('2d')!
+    const card = entryCard(world, old(1, { lease: lease('stale'), ...withCandidate }), LEFT, 49.5)
+    for (const nodes of [6, 17, 60]) {
+      const scene = { ...sceneOf(example(nodes), width - 20, height - 20), banded: true }
+      const beside = widthBeside(new Figure(RING, scene), width)
+      const figure = new Figure(RING, { ...scene, beside })
+      expect(widthBeside(figure, width), 'the layout is stable').toBe(beside)
+      const { laps, texts = [] } = figure.drawing
+      const boxes = paintCard(ctx, figure, laps![0]!.band!, card, beside, texts)
+      expect(boxes.length, `${nodes} nodes`).toBeGreaterThan(card.head.length + 2)
+      expect(boxes.filter(({ right }) => right > scene.box.right + 10)).toEqual([])
+    }
+  },
+)
