@@ -126,6 +126,10 @@ test('each panel of a run leaves the network its room @slow @covers:layout', asy
   await clickBetween(page, ['G', 'J'])
   await expect(preview).toContainText('If you cut')
   await expectRoom('the card of a link', preview, card(page))
+  await menuItem(page, 'Lose some messages…')
+  await expect(card(page).getByRole('button', { name: 'Set' })).toBeVisible()
+  expect((await drawnNetwork(page)).coveredBy).toEqual([])
+  await card(page).getByRole('menuitem').first().focus()
   await page.keyboard.press('Escape')
 
   await whyLink(page).click()

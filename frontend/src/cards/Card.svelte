@@ -100,6 +100,10 @@
     grid-area: text;
     color: var(--ink-2);
   }
+  /* A form needs the whole second line. */
+  .text:has(:global(form)) > :global(span) {
+    display: none;
+  }
   .actions {
     grid-area: actions;
     white-space: nowrap;
