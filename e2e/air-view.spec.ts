@@ -55,7 +55,7 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     await expect(page.getByTestId('sentence')).toContainText('missed')
     await expect(page.getByTestId('symbols')).toContainText('sent')
     const svg = await savedSvg(page)
-    expect(svg).toContain(`<title>${await page.getByTestId('sentence').innerText()}</title>`)
+    expect(svg).toContain(`<title>${await page.getByTestId('sentence').textContent()}</title>`)
     const legend = page.getByTestId('symbols')
     await expect
       .poll(async () =>
