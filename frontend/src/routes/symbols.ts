@@ -16,9 +16,9 @@ export const ENTRY_SYMBOLS = {
   changed: [[DARK], 'changed by the new subscriber'],
   right: [[PALE], 'same next subscriber'],
   wrong: [[{ d: POST, fill: 'paper', stroke: 'wrong-ink', width: 1, dash: [2.5, 2] }], 'wrong entry'],
-  fresh: [[{ d: POST, fill: 'wrong-soft', stroke: 'wrong-ink', width: 1 }], 'outdated, still fresh'],
-  stale: [[{ d: POST, fill: 'wrong' }], 'outdated and stale'],
-  old: [[{ d: POST, fill: 'wrong' }], 'outdated entry'],
+  fresh: [[{ d: POST, fill: 'wrong-soft', stroke: 'wrong-ink', width: 1 }], 'old entry, not stale yet'],
+  stale: [[{ d: POST, fill: 'wrong' }], 'old entry, stale'],
+  old: [[{ d: POST, fill: 'wrong' }], 'old entry'],
   replaced: [[DARK], 'replaced entry'],
   lane: [[{ d: 'M-9 -4H9V4H-9z', stroke: 'sub', width: 1, dash: [2.5, 2] }], 'their candidate'],
   entry: [

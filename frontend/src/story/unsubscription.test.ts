@@ -52,8 +52,8 @@ function after(
 const STEPS = {
   fresh: after({}),
   'fresh and stale, in two ranges': after({
-    positions: [0, 1, 2, 31],
-    fresh: 3,
+    positions: [0, 1, 2, 30, 31],
+    fresh: 4,
     stale: 1,
     with_candidate: 1,
   }),

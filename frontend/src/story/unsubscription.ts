@@ -25,8 +25,9 @@ const nodeOf = ({ name }: Scene, id = ''): string => plainText(nodeWords(id, nam
 function rangesText(positions: readonly number[]): string {
   const firsts = positions.filter((p, k) => positions[k - 1] !== p - 1)
   const lasts = positions.filter((p, k) => positions[k + 1] !== p + 1)
-  const ranges = firsts.map((p, k) => (p === lasts[k] ? `p${p}` : `p${p} to p${lasts[k]}`))
-  return ranges.length > MOST_RANGES ? '' : `: ${andList(ranges)}`
+  const range = (first: number, last = first): string[] =>
+    last > first + 1 ? [`p${first} to p${last}`] : [...new Set([`p${first}`, `p${last}`])]
+  return firsts.length > MOST_RANGES ? '' : `: ${andList(firsts.flatMap((p, k) => range(p, lasts[k])))}`
 }
 
 /** Says what the only node that has left has sent for that. */
