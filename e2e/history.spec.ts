@@ -278,7 +278,7 @@ test.describe('a newcomer', () => {
     await arrive(/^Introduction/, ['introduction'], () =>
       expect(button(page, 'See how PSVR works')).toBeEnabled(),
     )
-    await marks.introduction.click()
+    await newRun(page, () => marks.introduction.click())
     await arrive(/^(?!Introduction).+ — Ringcast/, [], await sameRun())
     await openScenario(page, line('A line'))
     await until(page, () => window.ringcast.t > 3)
