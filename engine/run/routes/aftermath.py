@@ -102,6 +102,9 @@ class _EntryWatch(RuleWatch[None]):
     def look(self, v: int, cause: _Cause, message: str = "") -> None:
         """Note how the rule that has just run has changed node v's entries."""
         history, now = self._history, self.sim.now
+        if v >= len(history.positions):  # the node has joined since
+            history.is_renumbered = True
+            return
         entries = entries_at(self.simulation, self._layer, v, history.channel)
         if [entry["position"] for entry in entries] != history.positions[v]:
             history.is_renumbered = True

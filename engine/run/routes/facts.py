@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 from math import inf, nextafter
+from time import process_time
 from typing import NamedTuple
 
 from engine.core.declare import NONE, Layer
@@ -17,6 +18,8 @@ from engine.run.routes.unsubscriptions import Departure, latest_departure
 from engine.run.run import Run
 from engine.run.simulation.step_log import lowest_wrong
 
+REPLAY_S, _SLICE = 1.0, 200
+"""A replay holds up its session, so it is abandoned after this CPU time, which is checked after that many events."""
 Earlier = Callable[[Run, float], Run | None]
 """Returns a new run of the same scenario at or before the given time, or None if its replay would take too long."""
 
@@ -101,12 +104,15 @@ class RouteFacts:
 
     def _recall(self, departure: Departure) -> Aftermath | None:
         """Record the aftermath in a replay that ends at the same event as the run."""
-        run = self.run
+        run, deadline = self.run, process_time() + REPLAY_S
         if self._earlier is None or (replay := self._earlier(run, nextafter(departure.t, -inf))) is None:
             return None
+        replay.leave_compiled(judged=False)
         watch = UnsubscriptionWatch(replay)
         with suppress(ScenarioError):  # the run itself may have stopped with this error
-            replay.advance(nextafter(run.now, -inf))
+            while not replay.advance(nextafter(run.now, -inf), _SLICE):
+                if process_time() > deadline:
+                    return None
             while replay.events < run.events and replay.step_event():
                 pass
         return watch.aftermath if replay.events == run.events and departure.matches(watch.aftermath) else None

@@ -101,8 +101,8 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
         latest = self._latest
         if latest and (
             latest.published != len(self.run.publications)
+            or latest.positions != views.positions(self.simulation)  # also if a node has joined
             or not all(self._wants(v) >> latest.channel & 1 and latest.positions[v] for v in latest.nodes)
-            or latest.positions != views.positions(self.simulation)
         ):
             self._latest = None
             self.causes.clear()

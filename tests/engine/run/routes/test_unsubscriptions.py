@@ -83,6 +83,17 @@ def test_only_the_end_of_a_subscription_is_described_and_only_until_the_next_cha
         assert (leaving["old"] is None) == found.ring["is_repair"] == (len(nodes) > 1)
 
 
+JOIN = {"t": 30.1, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["n5"]}
+
+
+@pytest.mark.parametrize("first", [LEAVE, request(30, "subscribe", "a")])
+def test_a_node_that_joins_ends_the_description_and_leaves_the_run_alone(first):
+    watched, plain = (fig_4(first, JOIN, request(30.2, "subscribe", "new")) for _ in range(2))
+    found = described(watched, 32)
+    plain.advance(32)
+    assert (found.unsubscription, found.ring, watched.digest) == (None, None, plain.digest)
+
+
 def test_no_node_is_named_while_a_lower_layer_is_wrong():
     found = described(fig_4({"t": 29.5, "do": "fail-node", "node": "n13"}, LEAVE), 30.5)
     assert (found.ring, found.unsubscription["old"]) == (None, None)
@@ -101,6 +112,22 @@ def test_a_replay_recovers_the_history_in_the_middle_of_an_instant_and_the_watch
         run.advance(37)
     assert recalling.described() == facts.described()
     assert facts.described().unsubscription["old"]["wasted"] > 0
+
+
+@pytest.mark.slow
+def test_a_replay_may_begin_on_the_compiled_engine():
+    late, earlier = fig_4(LEAVE), fig_4(LEAVE, engine="compiled")
+    late.advance(33)
+    earlier.advance(29)
+    assert RouteFacts(late, lambda *_: earlier).described() == described(fig_4(LEAVE), 33)
+
+
+def test_a_replay_that_takes_too_long_is_abandoned(monkeypatch):
+    monkeypatch.setattr("engine.run.routes.facts.REPLAY_S", -1.0)
+    late, earlier = fig_4(LEAVE), fig_4(LEAVE)
+    late.advance(33)
+    assert RouteFacts(late, lambda *_: earlier).described() == RouteFacts(late).described()
+    assert earlier.now < 30
 
 
 @pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
