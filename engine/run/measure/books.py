@@ -31,7 +31,6 @@ from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.measure.held import HeldPublications
-from engine.run.measure.misses import tally_of
 from engine.run.measure.report_types import ReportedCounts, ReportedStates
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import Publication, made_between, tally
@@ -143,8 +142,7 @@ class Books:
         if not recovery.is_judged(run.protocol):
             return None
         pairs = affected(episodes, run.protocol, self.publications)
-        total = tally_of(pairs, lambda p: self._pending.get(p.number, ()))
-        return total["missed"] + total["pending"]
+        return sum(len(subscribers.difference(p.delivered)) for p, subscribers in pairs)
 
     def state(self, p: Publication, v: int) -> DeliveryState:
         """Return the final state of a publication that subscriber v has not received."""

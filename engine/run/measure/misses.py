@@ -1,11 +1,11 @@
-"""Counts the deliveries that a fault has cost. The story, the chart, the comparison and the report show this count.
+"""Counts the deliveries that a fault has cost. The story, the chart and the comparison show this count.
 
 `engine.run.records.healing` says which deliveries a fault concerns, and `delivery_states` which of them are missed.
 A delivery that is still on its way or kept is pending, so the count of a fault never includes one that arrives later.
+The report counts by the same rule, but for the last fault that did harm, and once the copies have come to rest (`books`).
 """
 
-from collections.abc import Callable, Collection, Iterable, Sequence
-from functools import partial
+from collections.abc import Iterable, Sequence
 from math import inf, nextafter
 from typing import Annotated
 
@@ -68,22 +68,17 @@ def concerned_by(run: RunState, k: int) -> list[Concerned]:
     return affected(since_fault(episodes[: k + 1], k), run.protocol, run.publications, next_fault_s)
 
 
-def tally_of(pairs: Iterable[Concerned], pending: Callable[[Publication], Collection[int]]) -> DeliveryTally:
-    """Count these deliveries by state. `pending` returns the subscribers that a publication may still reach."""
+def tally_now(run: RunState, pairs: Iterable[Concerned]) -> DeliveryTally:
+    """Count these deliveries by their state at the run's present time."""
     total = DeliveryTally(expected=0, arrived=0, missed=0, pending=0)
     for p, subscribers in pairs:
         missing = subscribers.difference(p.delivered)
-        waiting = len(missing.intersection(pending(p))) if missing else 0
+        waiting = len(missing.intersection(delivery_states.pending(run, p))) if missing else 0
         total["expected"] += len(subscribers)
         total["arrived"] += len(subscribers) - len(missing)
         total["missed"] += len(missing) - waiting
         total["pending"] += waiting
     return total
-
-
-def tally_now(run: RunState, pairs: Iterable[Concerned]) -> DeliveryTally:
-    """Count these deliveries by their state at the run's present time."""
-    return tally_of(pairs, partial(delivery_states.pending, run))
 
 
 def misses_of(run: RunState) -> FaultMisses:
