@@ -260,6 +260,14 @@ def test_run_simulates_a_share_link_until_its_end(call: Call, document: str, for
     assert (code, report["digest"], report["end_s"]) == (0, share_link.decode(fragment).digest, 3), err
 
 
+def test_run_simulates_a_share_link_that_is_saved_in_a_file(
+    call: Call, document: str, tmp_path: Path
+) -> None:
+    fragment, file = call("link", document, "--until", "3")[1], tmp_path / "link.txt"
+    file.write_text(fragment)
+    assert json.loads(call("run", str(file))[1])["digest"] == share_link.decode(fragment).digest
+
+
 @pytest.mark.parametrize(
     ("link", "problem"),
     [
