@@ -206,6 +206,7 @@ describe('the publications', () => {
       'misses before and after the healing': missesText(counted(sent(1, 73, 3), 2), 60),
       'misses only after the healing': missesText(counted(sent(1, 73), 2), 60),
       'no miss, and a pending delivery': missesText(counted(sent(1, 73, 0, 1)), 60),
+      'no miss, briefly': missesText(counted(sent(1, 73)), 60, true),
       'no publication': missesText(periodOf(undefined, []), 60),
     })
   })

@@ -43,7 +43,8 @@ export function missesText(
   briefly = false,
   origin = from_s > 0 ? 'the fault' : 'the start',
 ): string {
-  if (!lastMissed) return total.expected ? `No delivery was missed${total.pending ? ' so far' : ''}.` : ''
+  if (!lastMissed)
+    return total.expected ? `No ${briefly ? 'miss' : 'delivery has been missed'} since ${origin}.` : ''
   const missed = `${plural(total.missed || later, 'delivery was', 'deliveries were')} missed`
   if (later && total.missed)
     return `${missed} ${from_s > 0 ? 'while healing' : 'during the start-up'}, and ${count(later)} later.`

@@ -106,6 +106,7 @@ function ofDeeds(scene: Scene, first: Deed, later: Deed[], at: number): LatestEv
 function measured(scene: Scene, at: number): LatestEvent {
   const { t, stopwatch } = scene.facts.summary
   const isSubscription = stopwatch.kind === 'subscription'
+  const change = `the ${stopwatch.cause?.spreads?.toLowerCase() ?? 'change'}`
   const candidates = deedsBetween(scene, at - INSTANT_S, (isSubscription ? t : at + INSTANT_S) + 1e-6).filter(
     ({ events, inVain }) => !inVain && events[0].do.endsWith('subscribe') === isSubscription,
   )
@@ -114,9 +115,7 @@ function measured(scene: Scene, at: number): LatestEvent {
   if (first && !isSubscription) return ofDeeds(scene, first, later, at)
   if (first) {
     const last = (later.at(-1) ?? first).t
-    const moment = isAt(last)
-      ? `the ${stopwatch.cause?.spreads?.toLowerCase() ?? 'change'}`
-      : 'the first change'
+    const moment = isAt(last) ? change : 'the first change'
     return { ...ofDeeds(scene, first, later, last), moment, isEarlier: !isAt(last) }
   }
   // The engine gives the commands of a storm, and ends a burst, by itself.
@@ -131,7 +130,8 @@ function measured(scene: Scene, at: number): LatestEvent {
   }
   const { cause } = stopwatch
   const clause = cause && isAt(cause.t) ? `${cause.subject} ${cause.past}` : 'the network last changed'
-  return { words: dated([clause], t - at, { own: false }), key: `change ${at}`, symbol: 'cross', deeds: [] }
+  const words = dated([clause], t - at, { own: false })
+  return { words, key: `change ${at}`, symbol: 'cross', deeds: [], ...(isSubscription && { moment: change }) }
 }
 
 /** Returns the event of the moment shown. Beside a chart, that is the event at which the chart begins. */

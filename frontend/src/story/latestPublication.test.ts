@@ -4,7 +4,17 @@ import { readingAfter } from '../run/measures/readingFixture'
 import { publicationOf, type Fates } from '../run/publicationFixture'
 import { expectWording } from '../util/wordingFixture'
 import type { Publication, Why } from '../wire/messages.gen'
-import { at, CAUSE, faultsOf, HEALED, HEALING, mainText, STARTED, type Setting } from './sceneFixture'
+import {
+  at,
+  CAUSE,
+  faultsOf,
+  HEALED,
+  HEALING,
+  mainText,
+  spreading,
+  STARTED,
+  type Setting,
+} from './sceneFixture'
 import { tell } from './tell'
 
 const sent = (number: number, t: number, fates: Fates): Publication => publicationOf(fates, { number, t })
@@ -45,6 +55,11 @@ it('words the latest publication and the misses', () =>
     'a miss that the healing has outdated': told(95, HEALED, [MISSED]),
     'before the last fault of a storm': told(95, readingAfter(CAUSE, 60), [BEFORE], STORM),
     'after the last fault of a storm': told(95, HEALED, LATER, STORM),
+    'only misses before the fault': told(95, HEALED, [
+      sent(1, 50, { missed: ['a'] }),
+      ...[2, 3].map((number) => sent(number, 90 + number, { arrived: ['a', 'b'] })),
+    ]),
+    'before an unsubscription of the workload': told(65, spreading('Unsubscription', null), [BEFORE]),
     'a subscriber out of reach': told(95, HEALED, [sent(1, 94, { arrived: ['a'], 'out-of-reach': ['b'] })]),
     'duplicates with their cause': told(95, HEALED, [TWICE], {
       duplicated: { number: 1, because: ['because of a copy'] },

@@ -83,11 +83,12 @@ export function publicationPlace(
   scene: Scene,
   event: LatestEvent,
 ): (Status & { about?: Publication }) | null {
-  const { publications, facts, repair } = scene
+  const { publications, facts, repair, leaving } = scene
   if (!scene.protocol.services.includes('publish')) return null
   // The transmissions of a publication that served nobody are known only when no copy of it is left.
-  const completed = scene.leaving?.old?.publications.at(-1)?.number ?? Infinity
-  const wanted = scene.pictured ?? Math.max(completed, scene.ownPublication ?? 0)
+  const completed = leaving?.old?.publications.at(-1)?.number ?? Infinity
+  const elsewhere = publications.findLast(({ channel }) => channel !== leaving?.channel)?.number ?? 0
+  const wanted = scene.pictured ?? Math.max(completed, elsewhere, scene.ownPublication ?? 0)
   const p = publications.find(({ number }) => number === wanted) ?? publications.at(-1)
   if (!p) return { glyph: 'pub', lead: 'Nothing has been published yet', text: '', details: [] }
   const whose = p.number === scene.ownPublication ? 'your' : 'the latest'

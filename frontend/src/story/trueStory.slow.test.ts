@@ -82,7 +82,7 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
       // After a fault, the tick belongs to the layers alone, and the place below it must tell of the misses since.
       if (!story.places) expect([t, ticked]).toEqual([t, topic === 'correct'])
       else if (ticked && lost.some((at) => at >= faultAt && t > at + 1))
-        expect(main, `at ${t} s`).toMatch(/(?<!No delivery was) missed/)
+        expect(main, `at ${t} s`).toMatch(/(?<!No delivery has been) missed/)
     }
   })
 })

@@ -35,7 +35,7 @@ const SILENT: Leaving = {
   old: null,
   leases: { stale_text: 'Nodes use stale entries.' } as LeaseRules,
 }
-const COMPLETED = publicationOf({ arrived: ['A', 'E'] }, { number: 1, t: 61, messages: 9 })
+const COMPLETED = publicationOf({ arrived: ['A', 'E'] }, { number: 1, t: 61, messages: 9, channel: 'news' })
 
 function after(
   old: Partial<OldEntries> | null,
@@ -91,7 +91,7 @@ const PUBLICATIONS = {
   'the radio has repeated messages': after({}, {}, [{ ...COMPLETED, messages: 12 }]),
   'a later publication is on its way': after({}, {}, [
     COMPLETED,
-    publicationOf({ 'on-its-way': ['A'] }, { number: 2, t: 64 }),
+    publicationOf({ 'on-its-way': ['A'] }, { number: 2, t: 64, channel: 'news' }),
   ]),
   'none served nobody': after({ publications: [{ ...WASTE, route: [] }], wasted: 0 }),
   'only earlier transmissions served nobody': after({
@@ -115,5 +115,10 @@ it('words the old entries and their cost', () =>
     ...textsOf(STEPS, ({ status }) => status),
     ...textsOf(PUBLICATIONS, ({ places }) => places?.publication),
   }))
+
+it('tells a later publication on another channel, whose transmissions the engine does not follow', () => {
+  const other = publicationOf({ missed: ['A'] }, { number: 2, t: 64, channel: 'weather' })
+  expect(after({}, {}, [COMPLETED, other]).main).toMatchObject({ about: other, asks: 2 })
+})
 
 it('is grammatical', () => expect(Object.values({ ...STEPS, ...PUBLICATIONS }).flatMap(faultsOf)).toEqual([]))
