@@ -2,30 +2,18 @@
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
+import { leaving } from './leaving.ts'
 import { expect, openSession, watcherOf } from './page.ts'
 import { caughtUp, drawn, textsOf } from './pictures.ts'
 import { lettersOf, savedSvg } from './saved.ts'
 import { choosePane } from './stage.ts'
 import { stepTo } from './time.ts'
 
-const event = (t: number, what: string, node: string): object => ({ t, do: what, node, channel: 'news' })
-const publish = (t: number): object => event(t, 'publish', 'F')
-/** P holds position 29, and the positions 15 to 28 point at it. */
-const LEAVE = {
-  version: 1,
-  seed: 1,
-  topology: { kind: 'builtin', name: 'mesh-17' },
-  radio: { kind: 'ideal', delay_s: 0.3 },
-  protocol: { name: 'psvr', params: { lease_s: 4, forget_s: 12 } },
-  events: [
-    ...['A', 'E', 'L', 'P'].map((node) => event(1, 'subscribe', node)),
-    ...[40.5, 43].map(publish),
-    event(45, 'unsubscribe', 'P'),
-    ...[45.5, 48, 50.5, 53, 55.5, 58].map(publish),
-    { t: 59.5, do: 'fail-link', link: ['F', 'K'] },
-  ],
-  duration_s: 3000,
-}
+const LEAVE = leaving([40.5, 43, 45.5, 48, 50.5, 53, 55.5, 58], {
+  t: 59.5,
+  do: 'fail-link',
+  link: ['F', 'K'],
+})
 
 /** Returns what a picture writes, without spaces, because the band's labels are written letter by letter. */
 const letters = async (page: Page, picture: string): Promise<string> =>
@@ -82,12 +70,20 @@ test('the pictures show the life of a lease @slow', async ({ page }) => {
     await expect(band).toContainText('At 15 to 28, the next subscriber is A at p2, instead of P at p29.')
   })
 
+  await test.step('a saved picture has the chart, although a flat window keeps it in a panel', async () => {
+    await page.setViewportSize({ width: 1366, height: 400 })
+    await expect(page.getByTestId('repair')).toBeHidden()
+    expect(lettersOf(await savedSvg(page))).toMatch(/Pleft.*Updatetheroutes/)
+    await page.setViewportSize({ width: 1366, height: 650 })
+  })
+
   await test.step('a repair shows its wrong entries, and its saved picture has the chart', async () => {
     await stepTo(page, 61)
     await expect(lease).toBeHidden()
     await stepTo(page, 70)
     await expect(lease).toContainText('which is wrong')
     await expect(lease).not.toContainText('A check')
+    await expect(page.getByTestId('symbols')).toContainText('wrong entry, ')
     expect(lettersOf(await savedSvg(page))).toMatch(/Renumberthering.*Publications.*whichiswrong/)
   })
 })

@@ -12,7 +12,6 @@ const SCENARIO = {
   duration_s: 3000,
 }
 
-/** The card of a node is a dialog too, but the keys belong to its buttons. */
 const PANEL = 'dialog[open], [role=dialog]'
 
 const PLAIN = [

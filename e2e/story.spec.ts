@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
+import { leaving } from './leaving.ts'
 import { clickNode, cutLink, expect, live, openSession, setupPanel, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { caughtUp } from './pictures.ts'
@@ -154,26 +155,12 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   await expect(page.getByTestId('repair')).not.toContainText(/\bnow\b/)
 })
 
-const LEAVING = {
-  version: 1,
-  seed: 1,
-  topology: { kind: 'builtin', name: 'mesh-17' },
-  radio: { kind: 'ideal', delay_s: 0.3 },
-  protocol: { name: 'psvr', params: { lease_s: 4, forget_s: 12 } },
-  events: [
-    ...[...'AELP'].map((node) => ({ t: 1, do: 'subscribe', node, channel: 'news' })),
-    { t: 45, do: 'unsubscribe', node: 'P', channel: 'news' },
-    ...[45.5, 58].map((t) => ({ t, do: 'publish', node: 'F', channel: 'news' })),
-  ],
-  duration_s: 65,
-}
-
 test('after an unsubscription, the story counts the old entries and their cost, beside the timers @slow', async ({
   page,
 }) => {
   const chart = page.getByTestId('repair')
   await page.setViewportSize({ width: 1366, height: 650 })
-  await openSession(page, LEAVING)
+  await openSession(page, leaving([45.5, 58]))
   await stepTo(page, 49)
   await expect(story(page)).toHaveAttribute('data-command', 'unsubscribe')
   await expect(step(page)).toContainText(/14 .* P: p15 to p28/)

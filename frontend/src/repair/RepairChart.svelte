@@ -1,5 +1,5 @@
 <!--
-  Reserves the room for the chart of a run's repair, which is in the later script. Show it if `hasRepair` holds.
+  Reserves the room for the chart of a run's repair, which is in the later script. Show it if `hasChart` holds.
   It fills the width of its parent, and is 124 px high for up to five rows above the publications.
   The timers have a column from the width `WITH_TIMERS` on. A narrower chart names only the current step's timers, in a line below it.
 -->

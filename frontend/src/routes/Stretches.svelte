@@ -15,7 +15,7 @@
   import { candidatesOf } from './stretches'
   import { StretchLayer } from './stretchLayer'
   import { stretchesText } from './stretchWords'
-  import { ENTRY_SYMBOLS } from './symbols'
+  import { ENTRY_SYMBOLS, REPAIR_SYMBOLS } from './symbols'
 
   /** Neither ever changes. */
   let { view, shown }: { view: OverlayView; shown: Run } = $props()
@@ -76,8 +76,9 @@
     const drawn = new Set<string>(stretches.map(({ look }) => look))
     if (leases && stretches.some((stretch) => candidatesOf(stretch).length)) drawn.add('lane')
     const { next = -1, candidate = -1 } = (leases ? null : chosen?.pointed) ?? {}
+    const symbols = leases?.left === undefined ? REPAIR_SYMBOLS : ENTRY_SYMBOLS
     return [
-      ...LOOKS.filter((look) => drawn.has(look)).map((look) => ENTRY_SYMBOLS[look]),
+      ...LOOKS.filter((look) => drawn.has(look)).map((look) => symbols[look]),
       ...(next >= 0 ? [ENTRY_SYMBOLS.entry] : []),
       ...(candidate >= 0 ? [ENTRY_SYMBOLS.candidate] : []),
     ]

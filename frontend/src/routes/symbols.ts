@@ -38,6 +38,13 @@ export const ENTRY_SYMBOLS = {
   route: [[{ d: 'M-9 0H9M-2 -4L3 0L-2 4', stroke: 'sub', width: 1.6 }], 'route of the subscription'],
 } satisfies Record<string, LegendEntry>
 
+/** After a fault, these looks mark wrong entries, which need not point at a node that has left. */
+export const REPAIR_SYMBOLS = {
+  ...ENTRY_SYMBOLS,
+  fresh: [ENTRY_SYMBOLS.fresh[0], 'wrong entry, not stale yet'],
+  stale: [ENTRY_SYMBOLS.stale[0], 'wrong entry, stale'],
+} satisfies Record<string, LegendEntry>
+
 export const WASTED: LegendEntry = [
   [
     { d: 'M-10 -4.5H10V4.5H-10z', fill: 'wrong' },

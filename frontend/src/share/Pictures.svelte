@@ -2,7 +2,7 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { shownMaps } from '../state/picture.svelte'
-  import { hasRepair } from '../repair/hasRepair'
+  import { hasChart, hasRepair } from '../repair/hasRepair'
   import RepairChart from '../repair/RepairChart.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -15,11 +15,12 @@
   const type = clip.type()
   /** A small window keeps the chart in a panel, so the picture needs a copy that is laid out. */
   const uncharted = comparison.runs.filter((one) => !chartElement(one.session))
+  const isCharted = comparison.compares ? hasRepair : hasChart
   const width = Math.max(0, ...[...shownMaps.keys()].map(({ size }) => size.width - 40))
 </script>
 
 {#if shownMaps.size === 0}<p class="help">Go back to the map first.</p>{/if}
-{#each uncharted.filter((one) => hasRepair(one) && !ui.parts && ui.why === null) as one (one)}
+{#each uncharted.filter((one) => isCharted(one) && !ui.parts && ui.why === null) as one (one)}
   <div class="unseen" style:width="{width}px" inert><RepairChart of={one} among={comparison.runs} /></div>
 {/each}
 <div class="buttons">
