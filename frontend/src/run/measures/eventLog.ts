@@ -6,7 +6,7 @@ import { sortBy } from '../../util/lists'
 import type { LossLine, Protocol, Publication } from '../../wire/messages.gen'
 import { changeOf, COMMANDS, takesOut, titleWithNouns } from '../commands'
 import type { ScenarioEvent } from '../scenario'
-import { lossReasons } from './losses'
+import { AFTER_REMOVAL, lossReasons } from './losses'
 import { reachedText, sendsText, soFar } from './outcome'
 import type { CommandLine, LogLine } from './logLines'
 
@@ -36,7 +36,7 @@ function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Name
   const latest = sortBy(events.filter(isAboutIt), (event) => event.t ?? 0).findLast(
     (event) => (event.t ?? 0) <= t,
   )
-  return latest && takesOut(latest) ? text.replace('failed', 'removed') : text
+  return (name && latest && takesOut(latest) && AFTER_REMOVAL[name]) || text
 }
 
 /** Returns the text of a log line. */

@@ -17,6 +17,12 @@ const TEXT: Record<Reason, string> = {
   'too-long': 'dropped: frame too long',
 }
 
+/** The engine gives the same reason for a removed node or link as for a failed one. */
+export const AFTER_REMOVAL: Partial<Record<Reason, string>> = {
+  'dead-link': 'sent over a removed link',
+  'dead-node': 'sent to a removed node',
+}
+
 export const lossReasons: readonly { reason: Reason; glyph: Loss; text: string }[] = DROP_REASONS.map(
   (reason, k) => ({ reason, glyph: LOSSES[k] ?? 'loss', text: TEXT[reason] }),
 )
