@@ -29,6 +29,8 @@ export class TopologyView extends Picture<TopologyOptions> {
   private readonly view: Viewpoint
   /** What is painted. The animation of a swap reads it. */
   scene: Scene | null = null
+  /** Changes whenever the picture moves as a whole, as in a zoom, but not when its nodes move by themselves. */
+  framing = 0
   broadcasts: Broadcasts | undefined
   private grid = new Grid([], [], 0)
   private quiet = false

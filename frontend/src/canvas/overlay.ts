@@ -54,8 +54,6 @@ export class OverlayView extends Picture<OverlayOptions> {
   private readonly live: Layer
   /** Zooming lays the structure out again in a larger box. */
   private zoom = WHOLE
-  /** The zoom and the size for which the figure was laid out. */
-  private framed = ''
   private wrongMask = FLAG.anyWrong
   private parts: Part[] = []
   /** The components that the figure was asked to show. */
@@ -334,9 +332,6 @@ export class OverlayView extends Picture<OverlayOptions> {
     })
     this.others = [...others.values()]
     const { scale, x, y } = this.zoom
-    const framed = [scale, x, y, width, height].join()
-    if (framed !== this.framed) this.framing++
-    this.framed = framed
     return new Figure(this.overlay, {
       world,
       state,

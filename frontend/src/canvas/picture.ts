@@ -121,8 +121,6 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   abstract screenOf(node: number): Point | null
   /** Whether the user has zoomed or panned since the picture last showed everything. `onCamera` reports a change. */
   abstract readonly isMoved: boolean
-  /** Changes whenever the picture moves as a whole, as in a zoom, but not when its nodes move by themselves. */
-  framing = 0
   protected abstract anchorOfNode(node: number): Anchor | null
   /** The lines that stand for a link. */
   abstract curvesOf(link: number): Curve[]

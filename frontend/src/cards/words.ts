@@ -213,7 +213,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   const plain = kind ? `is ${kind}` : activity && !shown.protocol?.by_content ? 'only forwards' : 'works'
   const headline = `${node} ${activity && activity !== FORWARDS ? activity : plain}`
   const stale = staleNeighbours(v, shown).map((w) => nameOf(shown, w))
-  const { place } = shown.model.state.healing
+  const place = shown.model.state.structural
   let sentence = isAttached(v, shown) ? nodeWords(v, shown).sentence : `It has ${neighboursText(v, shown)}.`
   if (stale.length > MOST_LISTED) sentence = `It still counts ${stale.length} neighbours that are gone.`
   else if (stale.length)

@@ -85,15 +85,8 @@ export interface State extends Record<Column, Int32Array> {
   pos: Int32Array
   /** The coordinates of the nodes, if they are mobile. */
   places: Places | null
-  healing: Healing
-}
-
-/** What the errors of each layer mean; see `healing.ts`. */
-export interface Healing {
-  /** The FLAG.wrong bits of the structural layers: those up to the tree, or else the lowest layer. */
-  place: number
-  /** The bits of the layers that heal as a wave: the ring positions, or else all layers above the structural layers. */
-  learned: number
+  /** The FLAG.wrong bits of the structural layers; see `healing.ts`. */
+  structural: number
 }
 
 export interface Places {
@@ -233,7 +226,7 @@ export function createState(n: number, m: number): State {
     posStart: new Uint32Array(n + 1),
     pos: new Int32Array(0),
     places: null,
-    healing: { place: FLAG.anyWrong, learned: 0 },
+    structural: FLAG.anyWrong,
   }
 }
 

@@ -70,7 +70,7 @@ export function carryOver(before: State, n: number, m: number): State {
   state.posStart.set(before.posStart.subarray(0, kept + 1))
   state.posStart.fill(end, kept + 1)
   state.pos = before.pos.slice(0, end)
-  state.healing = { ...before.healing }
+  state.structural = before.structural
   state.t = before.t
   state.version = before.version
   return state

@@ -36,7 +36,7 @@ import { filledIn, type Automatic } from './automatic'
 import { changeOf } from './commands'
 import { hasShown } from './counterexample'
 import { withEffects } from './effects'
-import { divideLayers } from './measures/healing'
+import { structuralLayers } from './measures/healing'
 import { factsOf, topicOf, type Ranked } from './measures/headline'
 import { previewEffect } from './measures/history'
 import { Measures } from './measures/measures.svelte'
@@ -446,7 +446,7 @@ export class Run {
     this.model.world = world
     this.model.state = fresh ? createState(world.n, world.m) : carryOver(this.model.state, world.n, world.m)
     this.model.frame = -1
-    Object.assign(this.model.state.healing, divideLayers(this.model.curves.layers, this.protocol))
+    this.model.state.structural = structuralLayers(this.model.curves.layers, this.protocol)
     this.world = world
     if (selected !== null) {
       const node = this.indexOf(selected)

@@ -8,7 +8,7 @@ import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, topicOf, type Facts } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
-import { divideLayers } from '../run/measures/healing'
+import { structuralLayers } from '../run/measures/healing'
 import { readingAfter } from '../run/measures/readingFixture'
 import { readingOf, type Reading } from '../run/measures/stopwatch'
 import { summarise, type Summary } from '../run/measures/summary'
@@ -152,7 +152,7 @@ export function at(t: number, stopwatch: Reading, setting: Setting = {}): Scene 
     since: null,
     sign: 'ok' as const,
   }))
-  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learning: 0, lost: 0 }
+  const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, lost: 0 }
   const parts = [{ size: 6, wrong, since: null }]
   const summary = { ...counts, t, wrong, checked: true, layers, parts, stopwatch, ...ofSummary }
   const steps = stopwatch.phase === 'unjudged' ? null : { ...stepsOf(stopwatch), ...ofSteps }
@@ -185,7 +185,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   state.t = t
   for (const [name, values] of Object.entries(columns)) state[columnOf(name)!]?.set(values)
   for (const [time, wrong] of samples) if (time <= t) addSample(curves, time, Int32Array.from(wrong))
-  Object.assign(state.healing, divideLayers(layers, protocol))
+  state.structural = structuralLayers(layers, protocol)
   const names = { name: (id: string) => id, indexOf: () => -1 }
   const events = withEffects(scenario.events ?? [], moment.effects ?? [])
   const watch = readingOf(moment.state.recovery?.reading, events, names)

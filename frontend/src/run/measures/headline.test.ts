@@ -21,7 +21,7 @@ function summaryOf(stopwatch: Reading, sizes: number[], more: Partial<Summary> =
   const alive = sizes.reduce((a, b) => a + b, 0)
   const wrong = ['healing', 'growing'].includes(stopwatch.phase) ? 2 : 0
   const parts = sizes.map((size) => ({ size, wrong: 0, since: 1 }))
-  const counts = { subscribers: 2, clients: 0, links: 9, lost: 0, learning: 0 }
+  const counts = { subscribers: 2, clients: 0, links: 9, lost: 0 }
   return {
     ...counts,
     t: 70,

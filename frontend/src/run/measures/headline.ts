@@ -97,8 +97,7 @@ const startsWithLoss = ({ summary, outlook }: Facts): boolean =>
 const LONGEST_LOSSY_START_S = 60
 
 /** Returns the word for a run with wrong variables. It is "Healing" only if the protocol promises to heal. */
-export function wordWhileWrong(f: Facts, topic?: Topic): string {
-  if (topic === 'spreading') return 'Updating'
+export function wordWhileWrong(f: Facts): string {
   const { stopwatch, lost, checked } = f.summary
   if (stopwatch.phase === 'relapse') return 'Relapse'
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']

@@ -1,7 +1,7 @@
 /** Tests the division of layers. */
 
 import { describe, expect, it } from 'vitest'
-import { divideLayers } from './healing'
+import { structuralLayers } from './healing'
 import { FLAG } from '../model'
 
 const bits = (...layers: number[]): number => layers.reduce((all, layer) => all | FLAG.wrong(layer), 0)
@@ -12,15 +12,11 @@ describe('dividing layers into structural layers and learned layers', () => {
       ['neighbourhood', 'tree', 'ring', 'pubsub'],
       { tree: { parent: 'tree.parent' }, ring: { size: 'ring.size' } },
       [0, 1],
-      [2],
     ],
-    [['neighbourhood', 'tree', 'filters'], { tree: { parent: 'tree.parent' } }, [0, 1], [2]],
-    [['overlay', 'mft'], { tree: { root: 'overlay.leader' } }, [0], [1]],
-    [['zones', 'paths'], { zones: { peer: 'zones.is_peer' } }, [0], [1]],
-  ])('divides %j', (layers, overlays, place, learned) => {
-    const found = divideLayers(layers, { overlays })
-    expect(found.place).toBe(bits(...place))
-    const judged = bits(...layers.keys())
-    expect(found.learned & judged).toBe(bits(...learned))
+    [['neighbourhood', 'tree', 'filters'], { tree: { parent: 'tree.parent' } }, [0, 1]],
+    [['overlay', 'mft'], { tree: { root: 'overlay.leader' } }, [0]],
+    [['zones', 'paths'], { zones: { peer: 'zones.is_peer' } }, [0]],
+  ])('divides %j', (layers, overlays, structural) => {
+    expect(structuralLayers(layers, { overlays })).toBe(bits(...structural))
   })
 })

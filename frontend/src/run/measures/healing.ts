@@ -6,21 +6,18 @@
  */
 import type { Protocol } from '../../wire/messages.gen'
 import { FLAG } from '../model'
-import type { Healing } from '../model'
 
 /** Returns the name of the layer that builds this overlay, such as the tree, or '' if there is none. */
 export const layerOf = (protocol: Pick<Protocol, 'overlays'> | null, overlay: string): string =>
   Object.values(protocol?.overlays[overlay] ?? {})[0]?.split('.')[0] ?? ''
 
-/** Divides the judged `layers` of a protocol into two bit masks: see `place` and `learned` of `Healing`. */
-export function divideLayers(
+/** Returns the FLAG.wrong bits of the structural layers among the judged `layers`: those up to the tree, or else the lowest. */
+export function structuralLayers(
   layers: readonly string[],
   protocol: Pick<Protocol, 'overlays'> | null,
-): Healing {
-  const builds = (overlay: string): number => layers.indexOf(layerOf(protocol, overlay))
-  const top = Math.max(0, builds('tree'))
-  let place = 0
-  for (let layer = 0; layer <= top; layer++) place |= FLAG.wrong(layer)
-  const ring = builds('ring')
-  return { place, learned: ring > top ? FLAG.wrong(ring) : FLAG.anyWrong & ~place }
+): number {
+  const top = Math.max(0, layers.indexOf(layerOf(protocol, 'tree')))
+  let bits = 0
+  for (let layer = 0; layer <= top; layer++) bits |= FLAG.wrong(layer)
+  return bits
 }

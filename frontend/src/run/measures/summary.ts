@@ -32,8 +32,6 @@ export interface Summary {
   wrong: number
   /** Of these, the nodes whose neighbourhood or tree is wrong. */
   lost: number
-  /** Working nodes that have yet to learn what has changed, such as their positions on the ring. */
-  learning: number
   /** Whether the layers have been checked yet. */
   checked: boolean
   layers: ({
@@ -62,8 +60,7 @@ export function summarise(
 ): Summary {
   const parts: Part[] = []
   const roots: Map<number, number>[] = []
-  let [alive, wrong, lost, learning, subscribers, clients] = [0, 0, 0, 0, 0, 0]
-  const { healing } = state
+  let [alive, wrong, lost, subscribers, clients] = [0, 0, 0, 0, 0]
   for (let v = 0; v < world.n; v++) {
     const flags = state.flags[v] ?? 0
     if (!(flags & FLAG.alive)) continue
@@ -72,8 +69,7 @@ export function summarise(
     if (state.home[v] !== v || state.broker[v] !== v) clients++
     const is = flags & FLAG.anyWrong ? 1 : 0
     wrong += is
-    if (flags & healing.place) lost++
-    else if (flags & healing.learned) learning++
+    if (flags & state.structural) lost++
     const part = (parts[partOf(state.part[v])] ??= { size: 0, wrong: 0, since: null })
     part.size++
     const under = (roots[partOf(state.part[v])] ??= new Map<number, number>())
@@ -111,7 +107,6 @@ export function summarise(
     links: state.link.reduce((links, byte) => links + (byte & LINK.away ? 0 : 1), 0),
     wrong,
     lost,
-    learning,
     checked,
     layers: curves.layers.map((name, layer) => ({
       name,
@@ -120,7 +115,7 @@ export function summarise(
       since: layers[layer]?.since ?? null,
       sign:
         wrongIn(layer) > 0
-          ? healing.place & FLAG.wrong(layer)
+          ? state.structural & FLAG.wrong(layer)
             ? 'bad'
             : 'learning'
           : !checked || curves.layers.some((_, below) => below < layer && wrongIn(below) > 0)
