@@ -94,7 +94,7 @@ function storyClaims({ ids, truth }: Known, number: number | undefined, isTop: b
   const all = '(All \\d+|Both|The only) entr\\w+'
   return [
     [/(\d+) positions? still points? at (v\d+)/, (k, id) => is(k, old) && id === leaver],
-    [/: (p\d+(?: (?:to|and) p\d+)*)/, (text) => listed(text).join() === positions.join()],
+    [/: (p\d+(?:(?:,| to| and) p\d+)*)/, (text) => listed(text).join() === positions.join()],
     [/No position points at (v\d+)/, (id) => id === leaver && !old.length],
     [/(v\d+) sent no message/, (id) => id === leaver && !Object.keys(sent).length],
     [/(v\d+) sent (\d+) (\w+) message/, (id, k, name) => id === leaver && sent[name] === Number(k)],
