@@ -57,6 +57,7 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(page.getByTestId('story-aloud')).toContainText(/You cut e–c.*missed the latest/)
     await clickNode(page, 'b')
     await expect(sentence(page)).toHaveText(CUT)
+    await page.mouse.move(0, 0) // a preview of b would replace the mark of the miss
     await page.keyboard.press('Escape')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(missedMarks(page)).toHaveAccessibleName('Node a missed · Why?')
