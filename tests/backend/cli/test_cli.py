@@ -251,7 +251,18 @@ def test_unlink_decodes_a_share_link_back_to_the_scenario_that_link_encoded(
 
 @pytest.mark.parametrize(
     "form",
-    ["{}", "#{}", "http://localhost:8000/#{}&view=ring", "file:///ringcast.html#{}", "https://x/%23{}", "-"],
+    [
+        "{}",
+        "#{}",
+        "http://localhost:8000/#{}&view=ring",
+        "file:///ringcast.html#{}",
+        "https://x/%23{}",
+        "-",
+        "http://localhost:8000/#lesson.leases.{}",
+        "file:///ringcast.html#lesson.leases.{}",
+        "https://x/%23lesson.why-a-ring.{}",
+        "lesson.leases.{}",
+    ],
 )
 def test_run_simulates_a_share_link_until_its_end(call: Call, document: str, form: str) -> None:
     fragment = call("link", document, "--until", "3")[1]
@@ -274,7 +285,13 @@ def test_run_simulates_a_share_link_that_is_saved_in_a_file(
         ("c1.AAAAAAAAAAAAAAAA.s1.AAAA", "this link has code, which only a browser runs"),
         ("http://localhost:8000/#c1.AAAA", "this link has code, which only a browser runs"),
         ("s1.AAAAAAAAAAAAAAAA", "cut or altered"),
-        ("http://localhost:8000/s/AAAAAAAAAAAAAAAA", "not a share link"),
+        ("http://localhost:8000/s/AAAAAAAAAAAAAAAA", "is a short link, and holds no run"),
+        ("http://localhost:8000/#lesson.leases", "opens a lesson, and holds no run"),
+        ("file:///ringcast.html#lesson.leases.2", "opens a lesson, and holds no run"),
+        ("http://localhost:8000/#watch.abc", "watches a live session, and holds no run"),
+        ("http://localhost:8000/", "opens a page, and holds no run"),
+        ("#lesson.leases.s1.AAAAAAAAAAAAAAAA", "cut or altered"),
+        ("http://localhost:8000/#hello", "not a share link"),
     ],
 )
 def test_run_refuses_a_link_with_code_or_without_a_whole_run(call: Call, link: str, problem: str) -> None:
