@@ -5,6 +5,8 @@ import { test } from './fixtures.ts'
 import { LESSONS } from './lessons.ts'
 import { LONG } from './long.ts'
 import { expect, live, watcherOf } from './page.ts'
+import { textsOf } from './pictures.ts'
+import { lettersOf } from './saved.ts'
 import { goToStep } from './setup.ts'
 
 const modal = (page: Page): Locator => page.locator('dialog:modal')
@@ -24,6 +26,12 @@ async function openPanel(page: Page): Promise<boolean> {
   return hasMore
 }
 
+/** What the ring writes after those steps of the lesson on leases whose text describes it, by the step's index. */
+const DESCRIBED: Record<number, RegExp[]> = {
+  1: [/aatp3/, /candidate:batp7/, /r’sentryatp0/, /staleat4s/, /p9/],
+  2: [/batp7/, /r’sentryatp0/, /p5/],
+}
+
 for (const name of LONG ? LESSONS : ['leases'])
   test(`a phone with an open panel follows every step of the lesson ${name}, and votes @slow`, async ({
     page,
@@ -33,7 +41,7 @@ for (const name of LONG ? LESSONS : ['leases'])
     await page.goto(`/#lesson.${name}`)
     await live(page)
     const student = await watcherOf(page)
-    await student.setViewportSize({ width: 390, height: 844 })
+    await student.setViewportSize({ width: 390, height: 700 })
     const lesson = page.getByRole('complementary', { name: 'Lessons' })
     const next = lesson.getByRole('button', { name: 'Next', exact: true })
     const follows = (k: number) =>
@@ -67,6 +75,8 @@ for (const name of LONG ? LESSONS : ['leases'])
         await faster.click({ timeout: 1_000 }).catch(() => undefined)
         await expect(next).toBeVisible({ timeout: 60_000 })
       }
+      for (const words of (name === 'leases' && DESCRIBED[k]) || [])
+        await expect.poll(async () => lettersOf((await textsOf(student, 'overlay')).join(''))).toMatch(words)
       panels.push(await openPanel(student))
       await next.click()
     }

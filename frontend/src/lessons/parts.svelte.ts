@@ -13,7 +13,7 @@ type Needs = Pick<LessonStep, 'show' | 'labels' | 'point' | 'start'>
 /** What is shown until the lesson has arrived. */
 export const LOADING: Needs = { show: ['map'], labels: [], point: [], start: 0 }
 
-/** How a phone shows the step's two pictures; null on other screens and in other steps. */
+/** How a phone shows the step's pictures; null on other screens and in other steps. */
 export const phone = $state<{ layout: PhoneLayout | null }>({ layout: null })
 
 /**

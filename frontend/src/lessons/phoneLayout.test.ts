@@ -20,3 +20,8 @@ it('leaves a step with one picture as it is', () => {
   for (const picture of ['map', 'ring'] as const)
     expect(onPhone([picture, 'time'], false)).toEqual({ layout: null, parts: [picture, 'time'] })
 })
+
+it('gives more height to a numbered ring below the story', () => {
+  const parts = ['ring', 'positions', 'story'] as const
+  expect(onPhone(parts, false)).toEqual({ layout: 'single', parts })
+})

@@ -104,12 +104,14 @@
       margin-right: 0.7em;
     }
   }
-  /* Beside the publication's title, only a letter or two of the text would fit. *More* has the text. */
+  /* Beside a title, only a letter or two of the text would fit. *More* has the text. */
   @container story (max-height: 100px) and (max-width: 480px) {
-    .place.publication {
+    .place.publication,
+    .place:not(:has(b:empty, :global(.notes .note))) {
       grid-template-columns: var(--indent) minmax(0, max-content) minmax(max-content, 1fr) auto;
     }
-    .publication :global(.note .text) {
+    .publication :global(.note .text),
+    b:not(:empty) ~ .text :global(.second > .note .text) {
       width: 0;
     }
   }
