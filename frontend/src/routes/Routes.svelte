@@ -5,6 +5,7 @@
   import { run, type Run } from '../run/run.svelte'
   import { shownRoutes, type ShownRoutes } from '../state/shownRoutes.svelte'
   import { routeNews } from '../story/routeNews.svelte'
+  import { channelText } from '../story/words'
   import { panes } from '../structure/panes.svelte'
   import { called } from '../util/format'
   import { chosenEntries, chosenHops, isBusy, wantedChannel, wantedSubscriber } from './chosen'
@@ -47,12 +48,14 @@
   const leaving = $derived(isBusy() ? null : shownUnsubscription(shown))
   const onMap = $derived.by(() => {
     if (next) return signposts(next)
-    return subscription ? subscriptionOnMap(subscription) : leaving && unsubscriptionOnMap(leaving)
+    return subscription
+      ? subscriptionOnMap(subscription)
+      : leaving && unsubscriptionOnMap(leaving, shown.topics)
   })
   /** The amber discs get their meaning from an unsubscription only if no other entry is wrong. */
   const discs = $derived.by((): LegendEntry[] => {
-    const { old, nodes: [left = -1] = [] } = leaving ?? {}
-    const name = called(shown.world.names[left] ?? '?')
+    const { old, nodes: [left = -1] = [], channel: topic = '' } = leaving ?? {}
+    const name = called(shown.world.names[left] ?? '?') + channelText('for', topic, shown.topics)
     return old?.positions.length && !old.other_wrong ? [['wrong', `still points at ${name}`]] : []
   })
 

@@ -83,7 +83,9 @@
       ...(candidate >= 0 ? [ENTRY_SYMBOLS.candidate] : []),
     ]
   })
-  const ask = $derived(`${media.touch ? 'Tap' : 'Point at'} a position to see its entry.`)
+  const ask = $derived(
+    `${media.touch ? 'Tap' : 'Point at'} a position to see its entry${leases?.channel ?? ''}.`,
+  )
   const told: ShownBand = {
     get shown() {
       return shown

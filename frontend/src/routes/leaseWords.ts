@@ -98,9 +98,9 @@ function candidacy(world: Named, entry: RingEntry, { rules }: Leases, now: numbe
 /** Returns all that is said about an entry at the virtual time `now`. */
 export function entryCard(world: Named, entry: RingEntry, leases: Leases, now: number): EntryCard {
   const { node, position, lease, is_wrong, candidate } = entry
-  const { rules, left } = leases
+  const { rules, left, channel = '' } = leases
   const name = world.names[node] ?? '?'
-  const title = `${isAmbiguous(name) ? `Node ${name}` : name}’s entry at p${position}`
+  const title = `${isAmbiguous(name) ? `Node ${name}` : name}’s entry at p${position}${channel}`
   const head: Phrase[][] = [[{ text: title, tone: 'strong' }], pointsAt(world, entry)]
   const past = replacement(world, entry, leases)
   if (!lease) return { head, bar: null, notes: past }

@@ -151,6 +151,11 @@ describe('the card of an entry', () => {
     expect(cardText(entryCard({ ids: [name], names: [name] }, entry(0, {}), REPAIR, 0))).toContain(title)
   })
 
+  it('names the channel if the run has several', () => {
+    const card = entryCard(world, old(1, {}), { ...LEFT, channel: ' for “m”' }, 49.5)
+    expect(cardText(card)).toContain('B’s entry at p1 for “m” points at P')
+  })
+
   it('shows no age that contradicts the state, while the clock is ahead of the message', () => {
     expect(entryCard(world, old(1, { lease: lease('fresh') }), LEFT, 49.5).bar).toMatchObject({ age_s: 4 })
   })

@@ -1,6 +1,7 @@
 /** Decides when the pictures show the leases of a ring. */
 import type { Run } from '../run/run.svelte'
 import { ui } from '../state/openPanels.svelte'
+import { channelText } from '../story/words'
 import { hidesArcs } from '../structure/hidesArcs'
 import type { RingEntry, Unsubscription } from '../wire/messages.gen'
 import type { Leases } from './stretches'
@@ -26,6 +27,7 @@ export function shownLeases(shown: Run): Leases | null {
   const { ring, leases: rules = null } = shown.routes ?? {}
   if (!ring || !ui.shows('positions')) return null
   const unsubscription = shownUnsubscription(shown)
-  if (unsubscription?.old) return { rules, left: unsubscription.nodes[0] }
-  return ring.is_repair && (unsubscription || hidesArcs(shown)) ? { rules, left: undefined } : null
+  const channel = channelText('for', ring.channel, shown.topics)
+  if (unsubscription?.old) return { rules, channel, left: unsubscription.nodes[0] }
+  return ring.is_repair && (unsubscription || hidesArcs(shown)) ? { rules, channel, left: undefined } : null
 }

@@ -68,7 +68,7 @@ export function stretchesText(world: Named, entries: Entries, stretches: readonl
       stale: `${fault} (stale)`,
     }[look]
     return [
-      `At ${rangeOf(own)}, the next subscriber is ${text(own[0].next, nextNode(entries, own))}${remark}.`,
+      `At ${rangeOf(own)}, the next subscriber${entries.leases?.channel ?? ''} is ${text(own[0].next, nextNode(entries, own))}${remark}.`,
       ...(entries.leases ? candidatesOf(stretch) : []).map(
         (group) =>
           `At ${rangeOf(group)}, the candidate is ${text(group[0].candidate, group[0].candidate_node)}.`,

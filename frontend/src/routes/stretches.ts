@@ -21,6 +21,8 @@ export interface Leases {
   rules: LeaseRules | null
   /** The only node that has unsubscribed; undefined: the wrong entries are shown, as after a fault. */
   left: number | undefined
+  /** Names the channel of the entries if the run has several, as in " for “news”". */
+  channel?: string
 }
 
 /** Whether an entry is among those that the ring follows: it points at the node that has left, or else it is wrong. */

@@ -3,6 +3,7 @@ import { haloOf, type Scene, type TintPainter } from '../canvas/map/scene'
 import { trailWidth } from '../canvas/map/traffic'
 import { circle, lineBetween, stroke } from '../canvas/pen'
 import type { Label } from '../canvas/sketch/labels'
+import { channelText } from '../story/words'
 import type { Box } from '../util/box'
 import { count, plural } from '../util/format'
 import type { Unsubscription } from '../wire/messages.gen'
@@ -41,7 +42,11 @@ function labelWaste(
   return []
 }
 
-export function unsubscriptionOnMap({ nodes, old }: Unsubscription): TintPainter {
+export function unsubscriptionOnMap(
+  { nodes, old, channel }: Unsubscription,
+  topics: readonly string[],
+): TintPainter {
+  const text = `unsubscribed${channelText('from', channel, topics)}`
   /** Returns the wasted hops of the publication whose route the map draws. */
   const wastedOn = ({ publication }: Scene): Hop[] =>
     old?.publications.find(({ number }) => number === publication)?.route ?? []
@@ -66,7 +71,7 @@ export function unsubscriptionOnMap({ nodes, old }: Unsubscription): TintPainter
     const boxes = labelWaste(ctx, scene, hops, taken)
     const labels = nodes
       .slice(-MOST_LABELS)
-      .map((v): [number, Label] => [v, { text: 'unsubscribed', ink: 'sub', isRequired: true }])
+      .map((v): [number, Label] => [v, { text, ink: 'sub', isRequired: true }])
     return [...boxes, ...writeLabels(ctx, scene, labels, hops, [...taken, ...boxes])]
   }
   painter.legend = (scene) => (wastedOn(scene).length ? [WASTED] : [])

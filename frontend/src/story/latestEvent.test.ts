@@ -65,6 +65,10 @@ it('words the latest event and its verdict', () =>
       events: [JOIN, { ...JOIN, t: 61, node: 'b' }],
     }),
     'an unsubscription': said(62, spreading('Unsubscription', null), { events: [LEAVE], own: true }),
+    'an unsubscription from one of two channels': said(62, spreading('Unsubscription', null), {
+      events: [LEAVE],
+      topics: ['news', 'weather'],
+    }),
     'an unsubscription that has spread': said(74.5, spreading('Unsubscription', 72.6), { events: [LEAVE] }),
   }))
 

@@ -38,13 +38,18 @@ function dated(clause: Words, age: number, { own }: Pick<Deed, 'own'>): Words {
 }
 
 /** Returns a shorter clause for deeds beside a chart, or null if they have none. */
-function shortened(deeds: readonly Deed[], { name, hasChart }: Scene): Words | null {
+function shortened(deeds: readonly Deed[], { name, hasChart, topics }: Scene): Words | null {
   const [first, ...more] = deeds.flatMap(({ events }) => events)
   if (!hasChart || !first) return null
   if (first.do === 'loss-burst' && first.link && !deeds[0]?.own && !more.length)
     return [`the link ${linkText(first.link, name, first.oneway)} became lossy`]
-  if (![first, ...more].some(({ field, layer, channel }) => field ?? layer ?? channel)) return null
-  const whole = ({ field: _f, layer: _l, channel: _c, ...event }: typeof first): typeof first => event
+  const isImplied = topics.length < 2
+  if (![first, ...more].some(({ field, layer, channel }) => field ?? layer ?? (isImplied && channel)))
+    return null
+  const whole = ({ field: _f, layer: _l, channel, ...event }: typeof first): typeof first => ({
+    ...event,
+    ...(!isImplied && channel && { channel }),
+  })
   const brief = (deed: Deed): Deed => ({
     ...deed,
     events: [whole(deed.events[0]), ...deed.events.slice(1).map(whole)],

@@ -14,7 +14,7 @@ import { publicationClause, publicationDetails } from './publication'
 import type { Link, Scene, Status, Told } from './scene'
 import { are, joined, share } from './status'
 import { wasteText } from './unsubscription'
-import { nodeList, plainText, say, sentence, type Words } from './words'
+import { channelText, nodeList, plainText, say, sentence, type Words } from './words'
 
 const MOST_NAMED = 4
 
@@ -92,11 +92,14 @@ export function publicationPlace(
   const p = publications.find(({ number }) => number === wanted) ?? publications.at(-1)
   if (!p) return { glyph: 'pub', lead: 'Nothing has been published yet', text: '', details: [] }
   const whose = p.number === scene.ownPublication ? 'your' : 'the latest'
-  const it = p === publications.at(-1) ? `${whose} publication` : `the publication at ${timeText(p.t)}`
+  const on = leaving ? channelText('on', p.channel, scene.topics) : ''
+  const it =
+    p === publications.at(-1) ? `${whose} publication${on}` : `the publication${on} at ${timeText(p.t)}`
   const { expected, arrived, missed } = outcomeOf(p)
   const { deliveries, from_s } = repair
   const [isOld, waste, because] = [p.t < from_s, wasteText(scene, p), plainText(becauseOf(scene, p))]
-  const isDespite = !isOld && isWrong(facts) && p.t >= (facts.summary.stopwatch.wrong_since_s ?? Infinity)
+  const isAffected = !isOld && (!leaving || p.channel === leaving.channel)
+  const isDespite = isAffected && isWrong(facts) && p.t >= (facts.summary.stopwatch.wrong_since_s ?? Infinity)
   // The count adds nothing to a single publication, unless it dates a miss that would seem new beside a healed network.
   const counts = deliveries.lastMissed
     ? deliveries.total.missed + deliveries.later > missed || !isWrong(facts)

@@ -47,6 +47,8 @@ export interface Scene {
   topic: Topic
   protocol: Pick<Protocol, 'overlays' | 'services'>
   name: Name
+  /** The channels of the run. */
+  topics: readonly string[]
   /** All deeds, including those that lie in the future. */
   deeds: readonly Deed[]
   /** The latest publications as they stand at the moment shown, the oldest first. */

@@ -46,6 +46,7 @@ const sceneWith = (
     services: ['publish', 'subscribe'],
   },
   name: (id) => id,
+  topics: [],
   deeds: [],
   publications: [],
   ownPublication: null,

@@ -4,7 +4,7 @@ import { publicationOf } from '../run/publicationFixture'
 import { expectWording } from '../util/wordingFixture'
 import type { LeaseRules, OldEntries } from '../wire/messages.gen'
 import type { Leaving, Story } from './scene'
-import { at, faultsOf, spreading } from './sceneFixture'
+import { at, faultsOf, spreading, type Setting } from './sceneFixture'
 import { tell } from './tell'
 
 const range = (from: number, to: number): number[] =>
@@ -41,14 +41,21 @@ function after(
   old: Partial<OldEntries> | null,
   more: Partial<Leaving> = {},
   publications = [COMPLETED],
+  setting: Setting = {},
 ): Story {
   const leaving = { ...SILENT, old: old && { ...FRESH, ...old }, ...more }
   const stop = old?.positions?.length === 0 && !old.other_wrong ? 64 : null
   return tell(
-    at(65, spreading('Unsubscription', stop), { leaving, publications, steps: stop ? {} : { current: 3 } }),
+    at(65, spreading('Unsubscription', stop), {
+      leaving,
+      publications,
+      steps: stop ? {} : { current: 3 },
+      ...setting,
+    }),
   )
 }
 
+const TWO = { topics: ['news', 'weather'] }
 const STEPS = {
   fresh: after({}),
   'fresh and stale, in two ranges': after({
@@ -84,6 +91,8 @@ const STEPS = {
     is_silent: false,
     leaving_text: 'It tells them later.',
   }),
+  'one of two channels': after({}, {}, [], TWO),
+  'one of two channels, all replaced': after(GONE, {}, [], TWO),
   'several nodes have left': after(null, { ids: ['P', 'L'] }),
 }
 const PUBLICATIONS = {
@@ -99,6 +108,12 @@ const PUBLICATIONS = {
     publications: [{ ...WASTE, route: [] }],
     wasted: 13,
   }),
+  'a publication on another channel': after(
+    { publications: [] },
+    {},
+    [{ ...COMPLETED, channel: 'weather' }],
+    TWO,
+  ),
   'the transmissions are not known': after({ publications: [], wasted: null }),
 }
 

@@ -6,7 +6,7 @@ import { andList, count, plural } from '../util/format'
 import type { OldEntries, Publication, Routes } from '../wire/messages.gen'
 import type { Leaving, Scene, Status } from './scene'
 import { are, doubtOf, have, joined, share } from './status'
-import { nodeWords, plainText, say, sentence } from './words'
+import { channelText, nodeWords, plainText, say, sentence } from './words'
 
 const MOST_RANGES = 2
 
@@ -72,10 +72,13 @@ export function withOldEntries(scene: Scene, step: Status): Status {
   const { leaving } = scene
   if (!leaving || !scene.hasChart) return step
   const { old, wrong_entries: wrong, ids } = leaving
-  const sent = sentText(scene, leaving)
+  const [sent, channel] = [sentText(scene, leaving), channelText('for', leaving.channel, scene.topics)]
   if (!old)
-    return { ...step, text: joined(step.text, !!wrong && `${entries(wrong)} ${are(wrong)} wrong.`, sent) }
-  const [k, others, node] = [old.positions.length, old.other_wrong, nodeOf(scene, ids[0])]
+    return {
+      ...step,
+      text: joined(step.text, !!wrong && `${entries(wrong)}${channel} ${are(wrong)} wrong.`, sent),
+    }
+  const [k, others, node] = [old.positions.length, old.other_wrong, nodeOf(scene, ids[0]) + channel]
   const lead = k
     ? `${plural(k, 'position')} still point${k > 1 ? '' : 's'} at ${node}${rangesText(old.positions)}`
     : `No position points at ${node}${old.replaced?.count ? ' any more' : ''}`

@@ -123,6 +123,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       topic: headline.topic,
       protocol,
       name: (id) => run.name(id),
+      topics: run.topics,
       deeds,
       publications,
       ownPublication: own?.number ?? null,

@@ -51,5 +51,9 @@ export function sentence(clause: string | Words): Words {
   ]
 }
 
+/** Words a channel after a preposition, as in " for “news”", or returns '' if the run's `topics` leave no doubt. */
+export const channelText = (word: string, channel: string, topics: readonly string[]): string =>
+  topics.length > 1 ? ` ${word} “${channel}”` : ''
+
 export const plainText = (words: Words): string =>
   words.map((part) => (typeof part === 'string' ? part : part.noun + part.name)).join('')
