@@ -195,7 +195,10 @@ it('the story of an unsubscription, and of the routes after a fault, agrees with
       ? places.publication?.text
       : ''
     // Without old entries, the step is worded as after any other event.
-    const own = moment.routes.unsubscription?.old
+    const isOfEntries = /position/.test(status.lead)
+    if (moment.routes.unsubscription?.old?.positions.length)
+      expect([where, isOfEntries]).toEqual([where, true])
+    const own = isOfEntries
       ? `${status.lead}. ${status.text}`
       : (status.text.match(/[^.]* wrong routes|\d+ entr\w+ \w+ wrong|v\d+ sent [^.]*/g) ?? []).join('. ')
     const sentences = `${own} ${waste}`.split(/(?<=\.) /).filter((text) => !OTHER_TOPICS.test(text))

@@ -57,6 +57,14 @@ it('words the current step', () =>
       events: [CUT, { do: 'subscribe', t: 63, node: 'a' }],
       own: true,
     }),
+    'a cut while an unsubscription spreads': step(
+      95,
+      { ...HEALED, unsettled_s: 59 },
+      { events: [{ do: 'unsubscribe', t: 59, node: 'a' }, CUT], steps: { healing } },
+    ),
+    'an unsubscription of the scenario during the repair': step(95, HEALED, {
+      events: [CUT, { do: 'unsubscribe', t: 61, node: 'a' }],
+    }),
     'a state older than the viewer’s command': step(60, STARTED, { events: [CUT], own: true }),
     'partitions, doubt and routing': step(65, HEALING, {
       summary: { parts },

@@ -6,7 +6,7 @@ import { returnedAt } from '../run/measures/stopwatch'
 import { andList, capitalise, count, ordinal, plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
-import { clauseOf, clausesOf, linkText } from './deeds'
+import { clauseOf, clausesOf, linkText, type Deed } from './deeds'
 import { healedOf, type LatestEvent } from './latestEvent'
 import { deedsBetween, INSTANT_S, latestDeed } from './plot'
 import type { Repair, Scene, Status } from './scene'
@@ -60,8 +60,9 @@ function howWrong(scene: Scene, event: LatestEvent, layer: number): string {
   if (builds('tree')) return `${who} a wrong view of the tree.`
   if (builds('ring')) return `${who} yet to learn the ${wereRight ? 'new ' : ''}positions on the ring.`
   const isTop = layer === summary.layers.length - 1 && !summary.judgedUpTo
+  const hasLeft = deedsBetween(scene, 0, summary.t).some(({ events }) => events[0].do === 'unsubscribe')
   if (isTop && scene.protocol.services.includes('subscribe'))
-    return `${who} ${isStarting ? 'incomplete' : 'wrong'} routes.`
+    return `${who} ${isStarting && !hasLeft ? 'incomplete' : 'wrong'} routes.`
   return `${who} wrong values in the layer ${title}.`
 }
 
@@ -157,13 +158,29 @@ export function stepOf(scene: Scene, event: LatestEvent): Status {
   if (!scene.hasChart) return state
   // A command that opens no episode of its own is no event, but the viewer expects to read of it.
   const latest = latestDeed(scene)
-  const later = latest?.own && latest.t >= at && !event.deeds.includes(latest) ? latest : undefined
+  const { steps } = scene.repair
+  const isInRepair = (deed: Deed): boolean => deed.t < (steps?.correct_since_s ?? Infinity)
+  // A command before a relapse would read as its cause, and a change during the repair is part of the healing time.
+  const matters = (deed: Deed): boolean =>
+    isInRepair(deed) ? !steps?.relapses && (deed.own || (at > 0 && deed.effect === 'change')) : deed.own
+  const later =
+    latest && latest.t >= at && !event.deeds.includes(latest) && matters(latest) ? latest : undefined
   const deeds = at ? deedsBetween(scene, Math.min(at, summary.stopwatch.unsettled_s), at) : []
   const isTold = !event.isShortened && deeds.every((deed) => event.deeds.includes(deed))
   const all = isTold ? null : clausesOf(deeds, scene.name)
+  const changes = deeds.filter((deed) => deed.events[0].do.endsWith('subscribe') && deed !== later)
+  const overlap =
+    summary.stopwatch.kind === 'fault' &&
+    summary.stopwatch.unsettled_s < summary.stopwatch.caused_s &&
+    changes.length > 0
+  const earlier = plainText(clausesOf(changes, scene.name) ?? ['the subscriptions changed'])
   return {
     ...state,
-    text: joined(state.text, later !== undefined && `Then ${plainText(clauseOf(later, scene.name))}.`),
+    text: joined(
+      overlap && `The repair overlaps with an earlier change: ${earlier}.`,
+      state.text,
+      later !== undefined && `Then ${plainText(clauseOf(later, scene.name))}.`,
+    ),
     details: [...(all ? [plainText(sentence(all))] : []), ...state.details],
   }
 }

@@ -69,6 +69,9 @@ it('words the latest event and its verdict', () =>
       events: [LEAVE],
       topics: ['news', 'weather'],
     }),
+    'two unsubscriptions': said(68, spreading('Unsubscription', null), {
+      events: [LEAVE, { ...LEAVE, t: 66, node: 'b' }],
+    }),
     'an unsubscription that has spread': said(74.5, spreading('Unsubscription', 72.6), { events: [LEAVE] }),
   }))
 

@@ -89,17 +89,13 @@ function withoutFault({ repair, facts }: Scene): LatestEvent {
   return { words: sentence(clause), key: 'loss', symbol: 'loss', deeds: [], isMeasured: true }
 }
 
-/** Words deeds, and dates them by the time `at`. Beside a verdict they suggest a cause, so all are named, or none. */
-function ofDeeds(scene: Scene, first: Deed, later: Deed[], at: number): LatestEvent {
+/** Words deeds, and dates their beginning `at`. Beside a verdict they suggest a cause, so all are named, or none. */
+function ofDeeds(scene: Scene, first: Deed, later: Deed[], at: number, isSpread = false): LatestEvent {
   const deeds = [first, ...later]
   const short = shortened(deeds, scene)
-  const clause = short ?? clausesOf(deeds, scene.name)
+  const clause = short ?? clausesOf(deeds, scene.name) ?? [`there were ${plural(deeds.length, 'change')}`]
   return {
-    words: dated(
-      clause ?? [`there were ${plural(deeds.length, 'change')}`],
-      scene.facts.summary.t - at,
-      first,
-    ),
+    words: dated(isSpread ? say`${clause}, beginning` : clause, scene.facts.summary.t - at, first),
     key: `${first.events[0].do} ${first.from} ${later.length}`,
     symbol: COMMANDS[first.events[0].do].symbol,
     deeds,
@@ -119,9 +115,12 @@ function measured(scene: Scene, at: number): LatestEvent {
   const [first, ...later] = candidates.filter((deed) => deed.t >= at - INSTANT_S)
   if (first && !isSubscription) return ofDeeds(scene, first, later, at)
   if (first) {
-    const last = (later.at(-1) ?? first).t
-    const moment = isAt(last) ? change : 'the first change'
-    return { ...ofDeeds(scene, first, later, last), moment, isEarlier: !isAt(last) }
+    const isEarlier = !isAt((later.at(-1) ?? first).t)
+    return {
+      ...ofDeeds(scene, first, later, at, isEarlier),
+      moment: isEarlier ? 'the first change' : change,
+      isEarlier,
+    }
   }
   // The engine gives the commands of a storm, and ends a burst, by itself.
   const lasting = candidates.at(-1)

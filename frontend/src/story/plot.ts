@@ -29,7 +29,7 @@ export function latestDeed(scene: Scene): Deed | undefined {
   if (scene.facts.hunting) return undefined
   const now = nowOf(scene)
   const isSetUp = ({ own, t, events }: Deed): boolean =>
-    !own && (t <= 0 || (events[0].do.endsWith('subscribe') && scene.facts.summary.stopwatch.kind === 'start'))
+    !own && (t <= 0 || (events[0].do === 'subscribe' && scene.facts.summary.stopwatch.kind === 'start'))
   return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed) && (deed.own || !deed.inVain))
 }
 

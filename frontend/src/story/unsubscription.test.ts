@@ -1,10 +1,11 @@
 /** Tests the second and the third statement after an unsubscription. */
 import { expect, it } from 'vitest'
+import { readingAfter } from '../run/measures/readingFixture'
 import { publicationOf } from '../run/publicationFixture'
 import { expectWording } from '../util/wordingFixture'
 import type { LeaseRules, OldEntries } from '../wire/messages.gen'
 import type { Leaving, Story } from './scene'
-import { at, faultsOf, spreading, type Setting } from './sceneFixture'
+import { at, faultsOf, spreading, STARTED, type Setting } from './sceneFixture'
 import { tell } from './tell'
 
 const range = (from: number, to: number): number[] =>
@@ -56,6 +57,7 @@ function after(
 }
 
 const TWO = { topics: ['news', 'weather'] }
+const EARLY: Setting = { events: [{ do: 'unsubscribe', t: 60, node: 'P' }], publications: [COMPLETED] }
 const STEPS = {
   fresh: after({}),
   'fresh and stale, in two ranges': after({
@@ -93,6 +95,25 @@ const STEPS = {
   }),
   'one of two channels': after({}, {}, [], TWO),
   'one of two channels, all replaced': after(GONE, {}, [], TWO),
+  'only other entries are wrong': after({ ...GONE, other_wrong: 3 }),
+  'during the start-up': tell(
+    at(65, readingAfter(null, null), { ...EARLY, leaving: { ...SILENT, old: FRESH }, steps: { current: 3 } }),
+  ),
+  'a later relapse': tell(
+    at(
+      90,
+      { ...STARTED, correct_since_s: 75, phase: 'relapse', wrong_since_s: 85 },
+      {
+        ...EARLY,
+        own: true,
+        leaving: {
+          ...SILENT,
+          old: { ...FRESH, ...GONE, other_wrong: 3, replaced: { ...GONE.replaced, wrong: 1 } },
+        },
+        steps: { current: 3, relapses: 1 },
+      },
+    ),
+  ),
   'several nodes have left': after(null, { ids: ['P', 'L'] }),
 }
 const PUBLICATIONS = {

@@ -2,11 +2,14 @@
  * Words an unsubscription: what the node sent, the old entries that still point at it, and what they cost. All counts and
  * rules are the engine's, and a sentence is left out if its fact is not known.
  */
+import { isWrong } from '../run/measures/headline'
+import { returnedAt } from '../run/measures/stopwatch'
 import { andList, count, plural } from '../util/format'
+import { timeText } from '../util/timeText'
 import type { OldEntries, Publication, Routes } from '../wire/messages.gen'
 import type { Leaving, Scene, Status } from './scene'
 import { are, doubtOf, have, joined, share } from './status'
-import { channelText, nodeWords, plainText, say, sentence } from './words'
+import { channelText, nodeList, nodeWords, plainText, say, sentence } from './words'
 
 const MOST_RANGES = 2
 
@@ -67,10 +70,29 @@ function replacedText(scene: Scene, { nextIds }: Leaving, { positions, replaced 
   return isOne ? `${all}, and now point${k > 1 ? '' : 's'} at ${nodeOf(scene, nextIds[0])}.` : `${all}.`
 }
 
+/** Whether the current errors, or the relapses in the chart, have another origin than the unsubscription. */
+function isOver({ facts, repair }: Scene, { old }: Leaving): boolean {
+  const { stopwatch } = facts.summary
+  if (old?.positions.length) return false
+  const isLater = stopwatch.phase === 'relapse' || !!repair.steps?.relapses || returnedAt(stopwatch) !== null
+  return isLater || (!!old?.other_wrong && old.replaced?.wrong === 0)
+}
+
+/** Tells of the old entries in the quiet layout, whose first line may be about a publication. */
+function asideText(scene: Scene, { old, ids, t, channel }: Leaving): string {
+  const k = old?.positions.length
+  const who = say`${nodeList(ids, scene.name)} unsubscribed${channelText('from', channel, scene.topics)}`
+  const rest = k ? `, and ${plural(k, 'position')} still point${k > 1 ? '' : 's'} at it` : ''
+  return k === 0 || scene.facts.hunting || !isWrong(scene.facts)
+    ? ''
+    : plainText(sentence(say`${who} at ${timeText(t)}${rest}`))
+}
+
 /** Returns the second statement after an unsubscription. `step` is that statement for any other event. */
 export function withOldEntries(scene: Scene, step: Status): Status {
   const { leaving } = scene
-  if (!leaving || !scene.hasChart) return step
+  if (!leaving || isOver(scene, leaving)) return step
+  if (!scene.hasChart) return { ...step, text: joined(asideText(scene, leaving), step.text) }
   const { old, wrong_entries: wrong, ids } = leaving
   const [sent, channel] = [sentText(scene, leaving), channelText('for', leaving.channel, scene.topics)]
   if (!old)
