@@ -230,7 +230,9 @@ class OldEntries(TypedDict):
     with_candidate: Annotated[int | None, Field(description="null: the protocol has no candidates")]
     other_wrong: Annotated[int, Field(description="the wrong entries that are not old")]
     replaced: Annotated[ReplacedEntries | None, Field(description="null: not observed from the beginning")]
-    publications: Annotated[list[Waste], Field(description="the latest since the node left, in order")]
+    publications: Annotated[
+        list[Waste], Field(description="the first and the latest since the node left, in order")
+    ]
     wasted: Annotated[
         int | None, Field(description="the wasted messages of all publications since then; null: not known")
     ]

@@ -1,8 +1,10 @@
 """Follows the copies of publications that were sent because of an old entry, and finds those that served nobody."""
 
+from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
 
 from engine.core.declare import NONE
@@ -12,9 +14,10 @@ from engine.run.routes.types import Waste
 from engine.run.rule_watch import MOST_CONSEQUENCES
 from engine.run.run import Run
 
-KEPT_PUBLICATIONS = 16
+KEPT_FIRST, KEPT_LATEST = 48, 16
+"""The chart shows the first publications since the unsubscription, and the story and the map show one of the latest."""
 _SEARCHED = 200
-"""The described publications are sought among this number of the latest, which may be for other channels."""
+"""The described publications are sought among this number at either end, which may be for other channels."""
 
 
 @dataclass(slots=True)
@@ -72,7 +75,7 @@ class WasteLog:
             del self._behind[next(iter(self._behind))]
 
     def described(self, run: Run) -> tuple[list[Waste], int]:
-        """Return the latest publications that are at rest, and the wasted messages of all that are at rest."""
+        """Return the first and latest publications that are at rest, and the wasted messages of all that are at rest."""
         log = run.simulation.delivery_log()
         for number in list(self._copies):
             if (p := log.get(number)) is not None and is_at_rest(run, p):
@@ -81,19 +84,19 @@ class WasteLog:
                 )
                 self._finished[number] = waste
                 self._wasted += len(waste["route"])
-        first = len(log.all) - _SEARCHED
-        self._finished = {number: one for number, one in self._finished.items() if number > first}
-        found: list[Waste] = []
-        for p in reversed(log.all[-_SEARCHED:]):
-            is_later = p.t >= self._t or p.number in self._finished
-            if (
-                len(found) < KEPT_PUBLICATIONS
-                and is_later
-                and p.channel == self._channel
-                and is_at_rest(run, p)
-            ):
-                found.append(self._finished.get(p.number) or _waste(p.number, p.messages, []))
-        return found[::-1], self._wasted
+        start = bisect_left(log.all, self._t, key=lambda p: p.t)
+        near = log.all[max(0, start - KEPT_LATEST) : start + _SEARCHED] + log.all[-_SEARCHED:]
+        searched = {p.number: p for p in near}
+        self._finished = {number: one for number, one in self._finished.items() if number in searched}
+        later = [
+            p
+            for p in searched.values()
+            if (p.t >= self._t or p.number in self._finished) and p.channel == self._channel
+        ]
+        first = islice((p for p in later if is_at_rest(run, p)), KEPT_FIRST)
+        latest = islice((p for p in reversed(later) if is_at_rest(run, p)), KEPT_LATEST)
+        kept = sorted({p.number: p.messages for p in (*first, *latest)}.items())
+        return [self._finished.get(number) or _waste(number, sent, []) for number, sent in kept], self._wasted
 
 
 def _waste(number: int, sent: int, wasted: list[_Copy]) -> Waste:

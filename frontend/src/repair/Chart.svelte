@@ -3,7 +3,7 @@
   import type { Run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import { count } from '../util/format'
-  import { spanOf, ticksOf, type Extent } from './axis'
+  import { leftLabel, spanOf, ticksOf, type Extent } from './axis'
   import Backdrop from './Backdrop.svelte'
   import { episodeOf } from './episode'
   import { leaseTimers } from './leases'
@@ -44,10 +44,9 @@
   const origin = $derived(isChange ? 'change' : from_s > 0 ? 'fault' : 'start')
   const leaving = $derived(isChange && among.length === 1 ? of.routes?.unsubscription : null)
   const rows = $derived(steps ? rowsOf(steps, of.layerSteps, leaving?.nodes.length === 1) : [])
-  /** Names the origin of the axis, which has room only for a short name. */
   const left = $derived.by(() => {
     const [name, other] = leaving?.nodes.map((v) => of.world.names[v]) ?? []
-    return name && name.length <= 2 && !other && leaving?.t === from_s ? `${name} left` : null
+    return name && !other && leaving?.t === from_s ? leftLabel(name) : null
   })
   /** The only row leaves room to explain the timers of its leases. */
   const leases = $derived(

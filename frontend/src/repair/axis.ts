@@ -1,4 +1,5 @@
 /** Computes the time axis of the chart of a repair. */
+import { isAmbiguous } from '../util/format'
 import type { RepairSteps } from '../wire/messages.gen'
 
 const FIRST_SPAN_S = 20
@@ -23,6 +24,10 @@ export function spanOf(runs: readonly Extent[]): number {
   const needed = Math.max(FIRST_SPAN_S, ...runs.map(neededBy))
   return FIRST_SPAN_S * 2 ** Math.ceil(Math.log2(needed / FIRST_SPAN_S))
 }
+
+/** Names the origin after the node that has left, or returns null. A long name has no room, and a number reads as a count. */
+export const leftLabel = (name: string): string | null =>
+  name.length > 2 || isAmbiguous(name) ? null : `${name} left`
 
 export interface Tick {
   /** The position as a share of the axis. */

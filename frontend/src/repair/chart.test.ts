@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { TalliedPublication } from '../run/measures/deliveryRatio'
 import { expectWording } from '../util/wordingFixture'
 import type { LayerStep, LeaseRules, RepairSteps, RunState, StepPeriod } from '../wire/messages.gen'
-import { spanOf, ticksOf } from './axis'
+import { leftLabel, spanOf, ticksOf } from './axis'
 import { episodeOf } from './episode'
 import { hasRepair } from './hasRepair'
 import { leaseTimers } from './leases'
@@ -71,6 +71,10 @@ describe('the axis', () => {
     [2560, 'fault', 3, 400, ['fault', '+10 min', '+20 min', '+30 min', '']],
   ])('labels %i s without collisions', (span_s, origin, now, width, labels) => {
     expect(ticksOf(span_s, origin, now, width).map(({ label }) => label)).toEqual(labels)
+  })
+
+  it('names the node that has left only if that is short and no count', () => {
+    expect(['P', '88', 'hall'].map(leftLabel)).toEqual(['P left', null, null])
   })
 })
 

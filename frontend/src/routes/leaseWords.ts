@@ -73,7 +73,12 @@ function replacement(world: Named, entry: RingEntry, { left }: Leases): Phrase[]
             { text: '.' },
           ],
         ]
-  const actor = capitalise(cause === 'message' ? `${oneOf(message)} message` : 'a timer')
+  // A periodic rule may only apply what a message has brought, so it is not named as the cause.
+  if (cause === 'timer')
+    return after < 0
+      ? [[{ text: `The ${former} was emptied${age}.` }]]
+      : [[{ text: `The ${former} was replaced${age} with ` }, value, { text: '.' }]]
+  const actor = capitalise(`${oneOf(message)} message`)
   return after < 0
     ? [[{ text: `${actor} emptied the ${former}${age}.` }]]
     : [[{ text: `${actor} replaced the ${former}${age} with ` }, value, { text: '.' }]]

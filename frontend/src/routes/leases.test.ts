@@ -136,6 +136,11 @@ describe('the card of an entry', () => {
       'now points at A at p0. A STEPS message replaced the entry for P with A at p0.',
     ],
     [
+      entry(1, { next_node: 0, replaced: { ...replaced, age_s: null, cause: 'timer' } }),
+      { rules: null, left: 6 },
+      'now points at A at p0. The entry for P was replaced with A at p0.',
+    ],
+    [
       entry(1, { next: 3, is_wrong: true, lease: lease('stale'), candidate: 4 }),
       REPAIR,
       `points at p3, which is wrong. Renewed 5.5 s ago: stale. ${LIMITS} Its candidate is p4. <candidate> <stale>`,

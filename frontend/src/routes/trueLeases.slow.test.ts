@@ -242,8 +242,9 @@ function cardClaims(moment: Known, entry: Entry): Claims {
     ],
     [/entry for (v\d+) expired/, (id) => id === leaver && replaced?.by === 'clean'],
     [/(?:replaced|emptied) the entry for (v\d+)/, (id) => id === leaver && replaced?.by === 'update_next'],
+    [/entry for (v\d+) was (?:replaced|emptied)/, (id) => id === leaver && replaced?.by === 'update_next'],
     [/at the age of ([\d.]+) s/, (age) => isAbout(age, replaced?.age_s)],
-    [/emptied (?:it|the)/, () => replaced?.after === -1],
+    [/emptied (?:it|the)|was emptied/, () => replaced?.after === -1],
     [
       new RegExp(`with (?:its candidate, )?${TARGET}`),
       (id, p) => Number(p) === replaced?.after && isNamed(moment, id, ownerOf(Number(p))),

@@ -169,10 +169,7 @@ export function stepOf(scene: Scene, event: LatestEvent): Status {
   const isTold = !event.isShortened && deeds.every((deed) => event.deeds.includes(deed))
   const all = isTold ? null : clausesOf(deeds, scene.name)
   const changes = deeds.filter((deed) => deed.events[0].do.endsWith('subscribe') && deed !== later)
-  const overlap =
-    summary.stopwatch.kind === 'fault' &&
-    summary.stopwatch.unsettled_s < summary.stopwatch.caused_s &&
-    changes.length > 0
+  const overlap = summary.stopwatch.kind === 'fault' && changes.length > 0
   const earlier = plainText(clausesOf(changes, scene.name) ?? ['the subscriptions changed'])
   return {
     ...state,

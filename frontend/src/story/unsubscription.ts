@@ -80,12 +80,11 @@ function isOver({ facts, repair }: Scene, { old }: Leaving): boolean {
 
 /** Tells of the old entries in the quiet layout, whose first line may be about a publication. */
 function asideText(scene: Scene, { old, ids, t, channel }: Leaving): string {
-  const k = old?.positions.length
-  const who = say`${nodeList(ids, scene.name)} unsubscribed${channelText('from', channel, scene.topics)}`
+  const [k, from] = [old?.positions.length, channelText('from', channel, scene.topics)]
+  if (k === 0 || scene.facts.hunting || !isWrong(scene.facts)) return ''
+  if (ids.length > 1) return `${count(ids.length)} nodes have unsubscribed${from}.`
   const rest = k ? `, and ${plural(k, 'position')} still point${k > 1 ? '' : 's'} at it` : ''
-  return k === 0 || scene.facts.hunting || !isWrong(scene.facts)
-    ? ''
-    : plainText(sentence(say`${who} at ${timeText(t)}${rest}`))
+  return plainText(sentence(say`${nodeList(ids, scene.name)} unsubscribed${from} at ${timeText(t)}${rest}`))
 }
 
 /** Returns the second statement after an unsubscription. `step` is that statement for any other event. */

@@ -1780,7 +1780,7 @@ export interface OldEntries {
   other_wrong: number;
   /** null: not observed from the beginning */
   replaced: ReplacedEntries | null;
-  /** the latest since the node left, in order */
+  /** the first and the latest since the node left, in order */
   publications: Waste[];
   /** the wasted messages of all publications since then; null: not known */
   wasted: number | null;

@@ -145,6 +145,19 @@ def test_without_a_watch_the_state_is_described_and_the_history_is_left_out(engi
     assert (found.ring, found.leases) == (watched.ring, watched.leases)
 
 
+@pytest.mark.slow
+def test_the_first_publications_stay_described_after_many_later_ones():
+    run = fig_4(LEAVE, *(request(30.5 + k / 20, "publish", "n5") for k in range(260)))
+    facts = RouteFacts(run)
+    run.advance(32)
+    early = facts.described().unsubscription["old"]["publications"]
+    run.advance(45)
+    late = facts.described().unsubscription["old"]["publications"]
+    assert early[0]["route"]
+    assert late[: len(early)] == early
+    assert (len(late), late[-1]["number"] - late[0]["number"]) == (64, 259)
+
+
 def test_a_layer_that_replaces_a_rule_does_not_inherit_the_declaration_about_it():
     def other(*_):
         pass
