@@ -182,6 +182,7 @@ test('on a small phone, the visitor can switch the publisher off, and go on to t
   await expect(page.locator('main.sweep')).toBeVisible()
   await page.goBack()
   await expect(page.locator('main.sweep')).toBeHidden()
+  await expect(page).toHaveURL(/#s1\./)
   await until(page, () => window.ringcast.node('F')?.alive === false)
   await expect(message).toBeHidden()
 

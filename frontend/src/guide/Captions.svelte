@@ -9,6 +9,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { introduction, RING_WORDS, type Caption, type Chapter } from '../state/introduction.svelte'
+  import { allowAnotherEntry } from '../state/navigation.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
@@ -56,6 +57,7 @@
     introduction.end()
     // The history must first record the run without the introduction, so that Back returns to that run.
     await tick()
+    allowAnotherEntry()
     sweepPage.open(null)
   }
 

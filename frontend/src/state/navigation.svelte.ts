@@ -22,6 +22,9 @@ const ACTIONS = ['pointerdown', 'click', 'keydown', 'change', 'drop']
 const base = home + location.search
 const entries = new Entries(history, base, window !== window.top)
 
+/** Lets an action that navigates twice add a second entry to the history. */
+export const allowAnotherEntry = (): void => entries.acted()
+
 /** Returns what the window shows now, as the state of a history entry. */
 function currentPlace(): Place {
   const { lesson } = ui
