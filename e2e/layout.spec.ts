@@ -160,7 +160,7 @@ test('the layout check finds planted faults, and allows scrolling and open menus
     [css(`${CAPTION} { width: 200px; height: 36px; overflow: auto; }`), null],
     [
       css(
-        '[data-testid=notice] { position: fixed; z-index: 50; top: 0; left: 0; right: 0; height: 52px; background: white; }',
+        ':has([data-testid=notice]) { z-index: auto; } [data-testid=notice] { position: fixed; z-index: 50; top: 0; left: 0; right: 0; height: 52px; background: white; }',
       ),
       /^text "Ringcast" is covered/,
     ],

@@ -229,6 +229,9 @@
     min-height: 24px;
   }
   .icon {
+    /* It lies above the touch targets of the story's buttons. */
+    position: relative;
+    z-index: 2;
     width: 24px;
     height: 24px;
   }
