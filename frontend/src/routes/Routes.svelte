@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { LegendEntry } from '../canvas/glyphs'
+  import { wrongOf } from '../canvas/wrong'
   import { run, type Run } from '../run/run.svelte'
   import { shownRoutes, type ShownRoutes } from '../state/shownRoutes.svelte'
   import { routeNews } from '../story/routeNews.svelte'
@@ -13,6 +14,7 @@
   import { shownUnsubscription } from './leases'
   import { hopsText, nameOf, withMigration } from './migrationWords'
   import { signposts, standingTurns } from './signposts'
+  import { areAllOld } from './stretches'
   import { subscriptionOnMap } from './subscriptionOnMap'
   import { ENTRY_SYMBOLS, HOP_SYMBOLS } from './symbols'
   import { unsubscriptionOnMap } from './unsubscriptionOnMap'
@@ -52,11 +54,19 @@
       ? subscriptionOnMap(subscription)
       : leaving && unsubscriptionOnMap(leaving, shown.topics)
   })
+  // The model is not reactive, but the summary follows it.
+  const areDiscsOld = $derived(
+    !!leaving?.old &&
+      !!shown.summary?.wrong &&
+      areAllOld(wrongOf(shown.model.state).nodes, shown.routes?.ring?.entries ?? []),
+  )
   /** The amber discs get their meaning from an unsubscription only if no other entry is wrong. */
   const discs = $derived.by((): LegendEntry[] => {
     const { old, nodes: [left = -1] = [], channel: topic = '' } = leaving ?? {}
     const name = called(shown.world.names[left] ?? '?') + channelText('for', topic, shown.topics)
-    return old?.positions.length && !old.other_wrong ? [['wrong', `still points at ${name}`]] : []
+    return areDiscsOld && old?.positions.length && !old.other_wrong
+      ? [['wrong', `still points at ${name}`]]
+      : []
   })
 
   const legend = $derived.by(() => {

@@ -10,7 +10,7 @@ import { ellipse, layOutCard, rectangle, type Ruler } from './cardLayout'
 import { paintCard, widthBeside } from './cardPainter'
 import { nextChoice, type Choice } from './choice'
 import { cardText, entryCard } from './leaseWords'
-import { candidatesOf, Entries, type Leases } from './stretches'
+import { areAllOld, candidatesOf, Entries, type Leases } from './stretches'
 import { labelsOf, stretchesText } from './stretchWords'
 
 const NAMES = ['A', 'B', 'C', 'D', 'E', 'F', 'P']
@@ -241,3 +241,9 @@ it.each([
     }
   },
 )
+
+it('explains the discs by old entries only if each marked node has such an entry', () => {
+  const entries = [old(2), old(3), entry(4, {})]
+  expect(areAllOld([2, 3], entries)).toBe(true)
+  expect(areAllOld([2, 3, 4], entries)).toBe(false)
+})

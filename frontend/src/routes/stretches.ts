@@ -29,6 +29,12 @@ export interface Leases {
 export const isOutdated = ({ old_node, is_wrong }: RingEntry, { left }: Leases): boolean =>
   left === undefined ? is_wrong : old_node !== undefined
 
+/** Whether each node with an amber disc has an old entry. The discs also mark the errors of other channels and layers. */
+export function areAllOld(wrong: readonly number[], entries: readonly RingEntry[]): boolean {
+  const old = new Set(entries.flatMap(({ node, old_node }) => (old_node === undefined ? [] : [node])))
+  return wrong.every((v) => old.has(v))
+}
+
 /** Groups the entries of an outdated or wrong stretch that have the same candidate. The other entries leave gaps. */
 export function candidatesOf({ entries, look }: Stretch): Stretch['entries'][] {
   const groups: Stretch['entries'][] = []
