@@ -175,6 +175,30 @@ export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
   )
 }
 
+/** Several marks, by what they do to the layers. */
+const MANY: Record<Effect, string> = {
+  fault: 'faults',
+  repair: 'repairs',
+  change: 'events',
+  none: 'publications',
+}
+
+/** Counts the commands of marks, as in "3 faults" or "2 nodes subscribe". A node with several commands counts once. */
+export function countedLabel(all: readonly Mark[]): string {
+  const [first] = all
+  const size = all.reduce((sum, mark) => sum + (mark.size ?? 1), 0)
+  const subjects = all.flatMap((mark) => mark.subjects ?? [])
+  const distinct = size - subjects.length + new Set(subjects).size
+  return first?.many && distinct > 1 && all.every(({ many }) => many === first.many)
+    ? `${distinct} ${first.many}`
+    : `${size} ${MANY[first?.effect ?? 'change']}`
+}
+
+function subjectsOf(event: ScenarioEvent): string[] {
+  const subject = event.node ?? event.link?.toSorted().join(' ')
+  return subject && /^(nodes|links|clients) /.test(COMMANDS[event.do].many) ? [subject] : []
+}
+
 /** Returns the timeline's marks for these events. Commands of one kind at the same time share a mark. */
 export function marks(
   events: readonly ScenarioEvent[],
@@ -190,7 +214,7 @@ export function marks(
     const mark = out.at(-1)
     if (mark && latest?.do === event.do && mark.t === t) {
       mark.size = (mark.size ?? 1) + 1
-      mark.label = `${mark.size} ${mark.many}`
+      mark.subjects?.push(...subjectsOf(event))
       mark.node = -1
       continue
     }
@@ -201,9 +225,11 @@ export function marks(
       effect: effectOf(event),
       label: titleWithNouns(event, name),
       many: COMMANDS[event.do].many,
+      subjects: subjectsOf(event),
       node: event.node ? index(event.node) : -1,
       ...(event.duration_s === undefined ? {} : { end: t + event.duration_s }),
     })
   }
+  for (const mark of out) if (mark.size) mark.label = countedLabel([mark])
   return out
 }

@@ -164,6 +164,8 @@ export interface Mark {
   /** How many commands it stands for, and what follows that number in a label, such as "nodes subscribe". */
   size?: number
   many?: string
+  /** The nodes, links or clients of its commands, if `many` counts these. */
+  subjects?: string[]
   /** End of a command that lasts, such as a storm. */
   end?: number
 }

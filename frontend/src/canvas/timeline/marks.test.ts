@@ -1,7 +1,8 @@
 /** Tests how marks on the timeline avoid hiding each other. */
 import { expect, it } from 'vitest'
+import { marks as marksOf } from '../../run/commands'
 import type { Mark } from '../../run/model'
-import { cluster, inPaintOrder, stepAside } from './marks'
+import { cluster, inPaintOrder, labelOf, stepAside } from './marks'
 
 it('paints a fault above a publication of the same moment', () => {
   const fault: Mark = { t: 5, symbol: 'cross', effect: 'fault', label: 'e fails', node: 0 }
@@ -25,4 +26,13 @@ it('shows a fault and the first difference just after it side by side', () => {
   const clusters = cluster([fault, differs], (t) => t, 100)
   stepAside(clusters)
   expect(clusters.map(({ x }) => x)).toEqual([50, 65])
+})
+
+it.each([0, 1])('counts a node with two subscriptions once, %d s apart', (gap) => {
+  const labels = (...nodes: string[]): string[] => {
+    const events = nodes.map((node, k) => ({ do: 'subscribe' as const, t: k * gap, node, channel: `c${k}` }))
+    return cluster(marksOf(events, String, Number), (t) => t, 100).map(labelOf)
+  }
+  expect(labels('4', '5', '7', '7', '9')).toEqual(['4 nodes subscribe'])
+  expect(labels('7', '7')).toEqual(['2 events'])
 })

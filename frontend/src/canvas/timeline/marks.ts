@@ -1,4 +1,5 @@
 /** Paints the lane of events: commands as symbols, with labels where there is room. */
+import { countedLabel } from '../../run/commands'
 import type { Mark } from '../../run/model'
 import { ICON, faultSign, glyph } from '../glyphs'
 import { paint } from '../paint'
@@ -17,14 +18,6 @@ export interface Cluster {
   x: number
   /** Position of the last mark. */
   end: number
-}
-
-/** Several marks, by what they do to the layers. */
-const MANY: Record<Mark['effect'], string> = {
-  fault: 'faults',
-  repair: 'repairs',
-  change: 'events',
-  none: 'publications',
 }
 
 /** These faults have the same sign as on the map. */
@@ -80,9 +73,7 @@ export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
   if (first && (c.marks.length === 1 || c.marks.every(({ label }) => !label))) return first.label
-  const size = c.marks.reduce((sum, mark) => sum + (mark.size ?? 1), 0)
-  const alike = c.marks.every(({ many }) => many === first?.many) && first?.many
-  return `${size} ${alike || MANY[first?.effect ?? 'change']}`
+  return countedLabel(c.marks)
 }
 
 /** The horizontal extent of a label beside its symbol. */
