@@ -171,12 +171,16 @@ export function stepOf(scene: Scene, event: LatestEvent): Status {
   const changes = deeds.filter((deed) => deed.events[0].do.endsWith('subscribe') && deed !== later)
   const overlap = summary.stopwatch.kind === 'fault' && changes.length > 0
   const earlier = plainText(clausesOf(changes, scene.name) ?? ['the subscriptions changed'])
+  const clause = later ? plainText(clauseOf(later, scene.name)) : ''
+  // The step tells the consequences of an unsubscription, so the unsubscription comes first.
+  const hasLeft = later?.events[0].do === 'unsubscribe'
   return {
     ...state,
     text: joined(
       overlap && `The repair overlaps with an earlier change: ${earlier}.`,
+      hasLeft && `At ${timeText(later.t)}, ${clause}.`,
       state.text,
-      later !== undefined && `Then ${plainText(clauseOf(later, scene.name))}.`,
+      later !== undefined && !hasLeft && `Then ${clause}.`,
     ),
     details: [...(all ? [plainText(sentence(all))] : []), ...state.details],
   }

@@ -5,7 +5,7 @@ import { publicationOf } from '../run/publicationFixture'
 import { expectWording } from '../util/wordingFixture'
 import type { LeaseRules, OldEntries } from '../wire/messages.gen'
 import type { Leaving, Story } from './scene'
-import { at, faultsOf, spreading, STARTED, type Setting } from './sceneFixture'
+import { at, CUT, faultsOf, HEALED, spreading, STARTED, type Setting } from './sceneFixture'
 import { tell } from './tell'
 
 const range = (from: number, to: number): number[] =>
@@ -84,6 +84,13 @@ const STEPS = {
     replaced: { ...GONE.replaced, empty: 14, wrong: 14 },
   }),
   'the beginning was not observed': after({ ...GONE, replaced: null }, { sent: null, is_silent: null }),
+  'wrong entries on a renumbered ring': after({ ...GONE, replaced: null, other_wrong: 5 }),
+  'an unsubscription during a repair': tell(
+    at(95, HEALED, {
+      events: [CUT, { do: 'unsubscribe', t: 61, node: 'P' }],
+      leaving: { ...SILENT, t: 61, old: { ...FRESH, ...GONE } },
+    }),
+  ),
   'messages, and no ages': after(
     { fresh: null, stale: null, with_candidate: null },
     { sent: [{ message: 'STEPS', count: 2 }], is_silent: false, leaving_text: '' },

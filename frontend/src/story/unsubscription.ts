@@ -92,9 +92,11 @@ export function withOldEntries(scene: Scene, step: Status): Status {
   const { leaving } = scene
   if (!leaving || isOver(scene, leaving)) return step
   if (!scene.hasChart) return { ...step, text: joined(asideText(scene, leaving), step.text) }
-  const { old, wrong_entries: wrong, ids } = leaving
+  const { old, ids } = leaving
+  const wrong = old ? old.other_wrong : leaving.wrong_entries
   const [sent, channel] = [sentText(scene, leaving), channelText('for', leaving.channel, scene.topics)]
-  if (!old)
+  // Without the history of the entries, as on a renumbered ring, a wrong entry may hold a former position of the node.
+  if (!old || (!old.positions.length && old.other_wrong && !old.replaced))
     return {
       ...step,
       text: joined(step.text, !!wrong && `${entries(wrong)}${channel} ${are(wrong)} wrong.`, sent),
