@@ -11,6 +11,7 @@
   import { withChange } from '../state/nextScenario'
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
+  import { channelText } from '../story/words'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -123,9 +124,10 @@
       </section>
     {/if}
     {#if facts.table}
+      {const named = $derived(choosesChannel ? (facts.table.channel ?? '') : '')}
       <section>
         <div class="row">
-          <h3 class="subheading">{facts.table.title}</h3>
+          <h3 class="subheading">{facts.table.title}{named && channelText('for', named, shown.topics)}</h3>
           {#if !choosesChannel}<ChannelChoice />{/if}
         </div>
         <RoutingTable session={shown.session} table={facts.table} {up} node={id} />
