@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from backend.live.playback.clock import cpu_time
 from backend.live.streaming.viewer import Viewer
 from backend.live.wire.publications import Routes
 from engine.core.declare import NONE
@@ -41,7 +42,7 @@ class RouteStream:
         if self._migrations is None and is_watched and has_next_hops(run.protocol):
             self._migrations = MigrationWatch(run)
         if self._facts is None and self._sent:
-            self._facts = RouteFacts(run, self._earlier)
+            self._facts = RouteFacts(run, self._earlier, cpu_time)
 
     def forget(self) -> None:
         """Note that the viewers have discarded their message, as they do after a jump in time."""

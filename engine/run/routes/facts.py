@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from contextlib import suppress
 from math import inf, nextafter
-from time import process_time
 from typing import NamedTuple
 
 from engine.core.declare import NONE, Layer
@@ -36,9 +35,13 @@ class RouteFacts:
     """Describes a run's entries and its latest change of subscriptions. Only an interpreted run is watched.
 
     If the watch has missed an unsubscription, as after a jump in time, it is replayed from the run that `earlier` gives.
+    The engine reads no clock, so that replay is limited only if the caller passes `cpu_time`.
     """
 
-    def __init__(self, run: Run, earlier: Earlier | None = None) -> None:
+    def __init__(
+        self, run: Run, earlier: Earlier | None = None, cpu_time: Callable[[], float] = lambda: 0.0
+    ) -> None:
+        self._cpu_time = cpu_time
         self.run, self._earlier = run, None if run.simulation.is_real else earlier
         self.is_watching = not run.simulation.compiled
         # Reading all tables of a large network would hold up its session.
@@ -104,14 +107,14 @@ class RouteFacts:
 
     def _recall(self, departure: Departure) -> Aftermath | None:
         """Record the aftermath in a replay that ends at the same event as the run."""
-        run, deadline = self.run, process_time() + REPLAY_S
+        run, deadline = self.run, self._cpu_time() + REPLAY_S
         if self._earlier is None or (replay := self._earlier(run, nextafter(departure.t, -inf))) is None:
             return None
         replay.leave_compiled(judged=False)
         watch = UnsubscriptionWatch(replay)
         with suppress(ScenarioError):  # the run itself may have stopped with this error
             while not replay.advance(nextafter(run.now, -inf), _SLICE):
-                if process_time() > deadline:
+                if self._cpu_time() > deadline:
                     return None
             while replay.events < run.events and replay.step_event():
                 pass

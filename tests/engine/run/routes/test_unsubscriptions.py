@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from itertools import count
 
 import pytest
 
@@ -10,7 +11,7 @@ from engine.plugins import load
 from engine.plugins.starting_point import copy_of
 from engine.protocols.psvr import PSVR, PUBSUB
 from engine.registry import BUILT_IN, add
-from engine.run.routes.facts import RouteFacts
+from engine.run.routes.facts import REPLAY_S, RouteFacts
 from engine.run.routes.leases import leases_of, leaving_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -122,11 +123,11 @@ def test_a_replay_may_begin_on_the_compiled_engine():
     assert RouteFacts(late, lambda *_: earlier).described() == described(fig_4(LEAVE), 33)
 
 
-def test_a_replay_that_takes_too_long_is_abandoned(monkeypatch):
-    monkeypatch.setattr("engine.run.routes.facts.REPLAY_S", -1.0)
+def test_a_replay_that_takes_too_long_is_abandoned():
+    slow_clock = count(step=2 * REPLAY_S).__next__
     late, earlier = fig_4(LEAVE), fig_4(LEAVE)
     late.advance(33)
-    assert RouteFacts(late, lambda *_: earlier).described() == RouteFacts(late).described()
+    assert RouteFacts(late, lambda *_: earlier, slow_clock).described() == RouteFacts(late).described()
     assert earlier.now < 30
 
 
