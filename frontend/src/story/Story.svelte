@@ -356,10 +356,10 @@
     .places :global(.step > .actions) {
       --reach: auto -4px 0;
     }
-    @container story (max-height: 100px) {
-      .places :global(.step) {
-        --reach: auto -4px 0;
-      }
+  }
+  @container story (max-height: 100px) {
+    .places :global(.step) {
+      --reach: auto -4px 0;
     }
   }
   @container story (max-height: 60px) {
