@@ -329,9 +329,9 @@ def _read_document(name: str) -> tuple[Scenario, float | None]:
     source_name = "standard input" if name == "-" else name
     text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
     print_notes([note] if note else [])
-    if is_link(text):  # a link can be too long for a command line
-        return read_link(text, _print_note)
     with hiding_secrets(text):
+        if is_link(text):  # a link can be too long for a command line
+            return read_link(text, _print_note)
         document, end_s = scenario_in(parse_json(text, source_name))
         # Any other JSON value is loaded from its text, because a string would be parsed again.
         return load_scenario(document if isinstance(document, dict) else text, source_name), end_s

@@ -11,7 +11,10 @@ from engine.scenario.scenario import Scenario
 
 # The link to a challenge's result has the lesson's name in front of the run.
 _LESSON = r"lesson\.[\w-]+\."
-_LINK = re.compile(rf"\s*(https?://|#|({_LESSON})?[sc]\d+\.[\w-]{{12}}|[^\s{{]*#([sc]\d+|lesson|watch)\.)")
+# Text of several words that begins with # is a file with a comment. It may hold secrets, which an error would quote.
+_LINK = re.compile(
+    rf"\s*(https?://|#\S*\s*$|({_LESSON})?[sc]\d+\.[\w-]{{12}}|[^\s{{]*#([sc]\d+|lesson|watch)\.)"
+)
 # The addresses of the web UI that hold no run: a pattern, the cause, and the remedy.
 _WITHOUT_RUN = (
     (r"(.*#)?lesson\.[\w-]+(\.\d+)?(&.*)?", "opens a lesson", "use Share the result after its challenge"),
