@@ -5,7 +5,7 @@
 import { run } from '../run/run.svelte'
 import { api } from '../wire/api'
 import type { Result } from '../wire/messages.gen'
-import type { OpenLesson } from './lesson.svelte'
+import type { OpenLesson } from './lesson.svelte.js'
 
 /** The time between two requests while the run continues. */
 const PAUSE_MS = 400
