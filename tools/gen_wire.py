@@ -42,6 +42,8 @@ from engine.run.measure import figure_types
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario.proposal import proposed_workload
+from engine.sweeps import goal
+from engine.sweeps.decision import answer
 from engine.sweeps.earlier.removed_metrics import REMOVED
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
@@ -67,6 +69,8 @@ def models() -> list[type]:
             code_types,
             figure_types,
             schemas,
+            goal,
+            answer,
             networks,
             file_formats,
             examples,

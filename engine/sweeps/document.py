@@ -21,8 +21,9 @@ from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
+from engine.sweeps.goal import MetricName, SweepGoal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
-from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
+from engine.sweeps.metrics import MOST_METRICS
 
 
 class SweepDocument(Part):
@@ -39,11 +40,12 @@ class SweepDocument(Part):
     )
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = 1
     compare: Path | None = Field(default=None, description="the axis whose values are compared in pairs")
-    metrics: tuple[Annotated[str, Text(LONGEST_NAME, 1)], ...] = Field(
+    metrics: tuple[MetricName, ...] = Field(
         default=(),
         max_length=MOST_METRICS,
         description="the metrics to measure, and ratios of them; if empty, the default metrics",
     )
+    goal: SweepGoal | None = Field(default=None, description="what makes a choice the best")
     method: Literal["auto", "compiled", "interpreted", "routes"] = Field(
         default="auto",
         description="auto: compiled if the code is in the cache or compiling pays; routes: static kernels",
@@ -75,7 +77,9 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     # The document keeps the names of removed metrics, because the id of a stored sweep is its hash.
     measured, _ = metrics.measured(document.metrics, routes=document.method == "routes")
     _check_size(document, axes)
-    sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), tuple(measured))
+    sweep = Sweep(
+        _canonical(document), checks.round_ranges(document.base, axes), tuple(measured), document.goal
+    )
     if not checked:
         _check(sweep, document)
     if not document.metrics:
@@ -84,7 +88,18 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
         if "delivery_ratio" in names and sweep.has_own_mesh():
             names.insert(0, "delivery_of_published")
         sweep = replace(sweep, metrics=tuple(names))
-    return sweep if checked else _with_plugins(sweep)
+    return sweep if checked else _with_plugins(_with_goal_metrics(sweep))
+
+
+def _with_goal_metrics(sweep: Sweep) -> Sweep:
+    """Return the sweep with the metrics of its goal, which its document then lists unless it has them anyway."""
+    wanted = dict.fromkeys(sweep.goal.metrics.values() if sweep.goal else ())
+    if not (further := [name for name in wanted if name not in sweep.metrics]):
+        return sweep
+    names = [*(sweep.plain.get("metrics") or sweep.metrics), *further]
+    metrics.check(names, sweep.protocols, routes=sweep.method == "routes")
+    plain = json.loads(dump(sweep.plain | {"metrics": names}))
+    return replace(sweep, plain=plain, metrics=(*sweep.metrics, *further))
 
 
 def _with_text_infinities(axes: Any) -> Any:
@@ -178,7 +193,7 @@ def _respelt_steps(steps: Steps) -> Steps:
 
 def _canonical(document: SweepDocument) -> dict[str, Any]:
     """Return the document as JSON data that is equal for equal sweeps: 10 for 10.0, and a base with its written fields."""
-    tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude={"goal"})
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = as_document(load_scenario(document.base))
     plain: dict[str, Any] = json.loads(dump(tree))

@@ -25,6 +25,7 @@ from engine.scenario.automatic_radio import kind_settings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
+from engine.sweeps.goal import SweepGoal
 from engine.sweeps.versions import is_other_engine
 
 PROTOCOL_PATHS = ("protocol", "protocol.name")
@@ -32,11 +33,15 @@ PROTOCOL_PATHS = ("protocol", "protocol.name")
 
 @dataclass(frozen=True)
 class Sweep:
-    """A validated sweep. `plain` is its canonical document, and `metrics` are the metrics of its results."""
+    """A validated sweep. `plain` is its canonical document, and `metrics` are the metrics of its results.
+
+    `plain` lacks the `goal`, which affects no run and is therefore not part of the sweep's identity.
+    """
 
     plain: dict[str, Any]
     axes: tuple[Axis, ...]
     metrics: tuple[str, ...]
+    goal: SweepGoal | None = None
 
     # --- fields
 

@@ -9,9 +9,10 @@ from engine.run.measure.columns import declaration as present_declaration
 from engine.run.measure.metrics import METRICS, Metric
 from engine.run.measure.percentiles import USUAL, check_percentile
 from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_notes, with_successors
+from engine.sweeps.goal import LONGEST_NAME
 from engine.sweeps.grid import Sweep
 
-MOST_METRICS, LONGEST_NAME = 100, 100
+MOST_METRICS = 100
 TALLIES = (
     "publications", "expected", "delivered", "missed", "subscribed", "received", "duplicates", "transmissions", "hops",
 )  # fmt: skip

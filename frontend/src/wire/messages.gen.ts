@@ -487,6 +487,106 @@ export interface Created {
   note: string | null;
 }
 
+/** The answer to a goal, from the runs that have finished. */
+export interface Decision {
+  goal: SweepGoal;
+  /** one sentence about all cells, without a full stop */
+  headline: string;
+  /** sentences about all cells, such as the radio and the faults covered */
+  notes: string[];
+  /** all runs have finished; a cell that lacks runs is open */
+  is_final: boolean;
+  axes: DecisionAxis[];
+  choices: DecisionChoice[];
+  /** the last of `axes` changes fastest */
+  cells: DecisionCell[];
+}
+
+/** An axis whose values are not choices, and so span the cells. */
+export interface DecisionAxis {
+  /** the first path of the axis */
+  path: string;
+  title: string;
+  unit: string;
+  /** the name of each value, without the title and the unit */
+  names: string[];
+}
+
+/** How a choice stands to a bound. For a bound with `share`, the numbers are shares of the runs. */
+export interface DecisionBound {
+  value: number | null;
+  low: number | null;
+  high: number | null;
+  state: 'met' | 'missed' | 'unclear';
+}
+
+/** The verdict for one combination of the values of `axes`. */
+export interface DecisionCell {
+  /** the index of its value on each of `axes` */
+  at: number[];
+  /** names these values; empty if there are no such axes */
+  label: string;
+  verdict: 'winner' | 'tie' | 'nobody' | 'open';
+  /** indices into `choices`, one for each `name`: the winner, those that tie, or those that may still win, the leader first; empty for nobody */
+  contenders: number[];
+  /** the winner's mean ÷ the runner-up's mean − 1; null: no winner, no rival, or a mean of 0 */
+  margin: number | null;
+  /** the winner's best rival; null: no winner, or it is alone */
+  runner_up: number | null;
+  /** one sentence, without a full stop */
+  reason: string;
+  /** sentences that qualify the verdict, apart from `edges` */
+  notes: string[];
+  edges: DecisionEdge[];
+  /** the cell is open, and more seeds may decide it */
+  needs_seeds: boolean;
+  /** of all choices: the contenders, then the best first */
+  results: DecisionResult[];
+}
+
+/** One combination of the values of the axes to choose among. */
+export interface DecisionChoice {
+  /** distinct among the choices */
+  label: string;
+  /** the protocol's title if protocols are compared, and otherwise the label */
+  name: string;
+  /** the protocol's name; null: it depends on the cell */
+  protocol: string | null;
+}
+
+/** The best choice has the lowest or highest value of an ordered axis, so a value beyond it may be better. */
+export interface DecisionEdge {
+  path: string;
+  end: 'lowest' | 'highest';
+  note: string;
+}
+
+/** A mean or a share of the runs, with its confidence interval. Null: there are too few values. */
+export interface DecisionEstimate {
+  value: number | null;
+  low: number | null;
+  high: number | null;
+}
+
+/** The results of one choice in one cell. */
+export interface DecisionResult {
+  /** an index into `choices` */
+  choice: number;
+  point: number;
+  /** a typical run to open; the runs of one cell have the same seed */
+  run: number;
+  /** of the metric to optimise */
+  mean: DecisionEstimate;
+  /** in the order of the goal's bounds */
+  bounds: DecisionBound[];
+  /** of all bounds together; missed also if there is an obstacle */
+  state: 'met' | 'missed' | 'unclear';
+  /** a sentence that says why it cannot win, apart from the bounds */
+  obstacle: string | null;
+  /** an earlier result of the cell has the same `name` */
+  is_variant: boolean;
+}
+
 /** One variable of a layer's state, per node. */
 export interface DeclaredField {
   name: string;
@@ -1047,6 +1147,17 @@ export interface Goal {
   sentence: string;
   /** a run that shows the failure */
   failure: FailingRun | null;
+}
+
+/** A limit on a metric. It applies to the mean, or with `share` to that share of the runs. */
+export interface GoalBound {
+  metric: string;
+  /** the highest value that is acceptable */
+  at_most?: number | null;
+  /** the lowest value that is acceptable */
+  at_least?: number | null;
+  /** the share of the runs that must keep the limit; 0.9 needs 25 seeds */
+  share?: number | null;
 }
 
 /** What followed power-on, or a fault. */
@@ -3110,6 +3221,18 @@ export interface SweepFailure {
   point: number;
   seed: number;
   error: string;
+}
+
+/** What makes a choice the best. Each combination of the axes that `choose` does not name gets a verdict. */
+export interface SweepGoal {
+  /** the metric whose mean should be lowest */
+  minimise?: string | null;
+  /** the metric whose mean should be highest */
+  maximise?: string | null;
+  /** what a winner must meet */
+  bounds: GoalBound[];
+  /** the axes whose values are the choices, by their first paths */
+  choose: string[];
 }
 
 /** A sweep that was deleted. */

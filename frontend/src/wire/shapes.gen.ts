@@ -90,6 +90,22 @@ export const SHAPES = {
 
   Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
 
+  Decision: {"goal": "SweepGoal", "headline": "string", "notes": {"list": "string"}, "is_final": "boolean", "axes": {"list": "DecisionAxis"}, "choices": {"list": "DecisionChoice"}, "cells": {"list": "DecisionCell"}},
+
+  DecisionAxis: {"path": "string", "title": "string", "unit": "string", "names": {"list": "string"}},
+
+  DecisionBound: {"value": {"any": ["number", "null"]}, "low": {"any": ["number", "null"]}, "high": {"any": ["number", "null"]}, "state": {"is": ["met", "missed", "unclear"]}},
+
+  DecisionCell: {"at": {"list": "number"}, "label": "string", "verdict": {"is": ["winner", "tie", "nobody", "open"]}, "contenders": {"list": "number"}, "margin": {"any": ["number", "null"]}, "runner_up": {"any": ["number", "null"]}, "reason": "string", "notes": {"list": "string"}, "edges": {"list": "DecisionEdge"}, "needs_seeds": "boolean", "results": {"list": "DecisionResult"}},
+
+  DecisionChoice: {"label": "string", "name": "string", "protocol": {"any": ["string", "null"]}},
+
+  DecisionEdge: {"path": "string", "end": {"is": ["lowest", "highest"]}, "note": "string"},
+
+  DecisionEstimate: {"value": {"any": ["number", "null"]}, "low": {"any": ["number", "null"]}, "high": {"any": ["number", "null"]}},
+
+  DecisionResult: {"choice": "number", "point": "number", "run": "number", "mean": "DecisionEstimate", "bounds": {"list": "DecisionBound"}, "state": {"is": ["met", "missed", "unclear"]}, "obstacle": {"any": ["string", "null"]}, "is_variant": "boolean"},
+
   DeclaredField: {"name": "string", "axes": {"list": "string"}, "kind": "string", "label": "string", "unit": "string", "lo": "number", "hi": {"any": ["number", "string"]}, "corruptible": "boolean"},
 
   DeclaredLayer: {"name": "string", "title": "string", "summary": "string", "fields": {"list": "DeclaredField"}},
@@ -177,6 +193,8 @@ export const SHAPES = {
   GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
 
   Goal: {"name": "string", "title": "string", "state": {"is": ["passed", "failed", "not checked"]}, "sentence": "string", "failure": {"any": ["FailingRun", "null"]}},
+
+  GoalBound: {"metric": "string", "at_most": {"any": ["undefined", {"any": ["number", "null"]}]}, "at_least": {"any": ["undefined", {"any": ["number", "null"]}]}, "share": {"any": ["undefined", {"any": ["number", "null"]}]}},
 
   HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "interrupted": "boolean", "pending": "number", "expected": "number", "delivered": "number", "missed": "number"},
 
@@ -493,6 +511,8 @@ export const SHAPES = {
   SweepEstimate: {"runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   SweepFailure: {"run": "number", "point": "number", "seed": "number", "error": "string"},
+
+  SweepGoal: {"minimise": {"any": ["undefined", {"any": ["string", "null"]}]}, "maximise": {"any": ["undefined", {"any": ["string", "null"]}]}, "bounds": {"list": "GoalBound"}, "choose": {"list": "string"}},
 
   SweepGone: {"id": "string"},
 
