@@ -21,11 +21,12 @@ _MARKS = (
     *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
+_FIELD = "|".join(FIELDS)
 _SECRET = re.compile(
-    "|".join((rf'"(?:{"|".join(FIELDS)})"\s*+:', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")),
-    re.IGNORECASE,
+    "|".join((rf'(?:"(?:{_FIELD})"\s*+|^ *+(?:{_FIELD})):', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")),
+    re.IGNORECASE | re.MULTILINE,
 )
-"""The marks of keys, passwords and channels in JSON from either firmware. An excerpt has none of these fields."""
+"""The marks of keys, passwords and channels in JSON or YAML from either firmware. An excerpt has none of these fields."""
 _OF_NETWORKS = frozenset((
     "nodes", "links", "edges", "topology", "features", "adjacency", "children",
     "batadv", "graph", "elements", "data", "network",
