@@ -221,7 +221,6 @@ class Waste(TypedDict):
 class OldEntries(TypedDict):
     """The entries that point at a position of the only node that has left."""
 
-    node_positions: Annotated[list[int], Field(description="the positions of that node")]
     positions: Annotated[list[int], Field(description="the positions of the old entries, in ascending order")]
     fresh: Annotated[int | None, Field(description="null: entries have no age")]
     stale: Annotated[

@@ -99,7 +99,6 @@ def old_entries(
     has_ages = rules is not None and len(states) == len(old)
     has_candidates = rules is not None and rules["on_expiry"] == "replace"
     found: OldEntries = {
-        "node_positions": sorted(owners.positions[node]),
         "positions": sorted(position for _, position in old),
         "fresh": states.count("fresh") if has_ages else None,
         "stale": len(states) - states.count("fresh") if has_ages else None,

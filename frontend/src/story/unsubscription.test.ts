@@ -13,7 +13,6 @@ const range = (from: number, to: number): number[] =>
 const NONE = { count: 0, expired: 0, empty: 0, wrong: 0, next_nodes: [] }
 const WASTE = { number: 1, sent: 9, route: range(1, 3).map((v) => [v, v + 1]), begins: null }
 const FRESH: OldEntries = {
-  node_positions: [29],
   positions: range(15, 28),
   fresh: 14,
   stale: 0,

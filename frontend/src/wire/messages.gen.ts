@@ -1877,8 +1877,6 @@ export interface Obstacle {
 
 /** The entries that point at a position of the only node that has left. */
 export interface OldEntries {
-  /** the positions of that node */
-  node_positions: number[];
   /** the positions of the old entries, in ascending order */
   positions: number[];
   /** null: entries have no age */

@@ -310,7 +310,7 @@ export const SHAPES = {
 
   Obstacle: {"reason": "string", "way_out": "string"},
 
-  OldEntries: {"node_positions": {"list": "number"}, "positions": {"list": "number"}, "fresh": {"any": ["number", "null"]}, "stale": {"any": ["number", "null"]}, "with_candidate": {"any": ["number", "null"]}, "other_wrong": "number", "replaced": {"any": ["ReplacedEntries", "null"]}, "publications": {"list": "Waste"}, "wasted": {"any": ["number", "null"]}},
+  OldEntries: {"positions": {"list": "number"}, "fresh": {"any": ["number", "null"]}, "stale": {"any": ["number", "null"]}, "with_candidate": {"any": ["number", "null"]}, "other_wrong": "number", "replaced": {"any": ["ReplacedEntries", "null"]}, "publications": {"list": "Waste"}, "wasted": {"any": ["number", "null"]}},
 
   Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
 

@@ -35,7 +35,6 @@ def check_old(described, truth, pairs, seen):
     true_old = [true for _, true in pairs if true["is_old"]]
     assert [x.get("old_node") for x, _ in pairs] == [left["node"] if x["is_old"] else None for _, x in pairs]
     assert old["positions"] == sorted(x["position"] for x in true_old)
-    assert old["node_positions"] == sorted(x["position"] for _, x in pairs if x["node"] == left["node"])
     assert old["other_wrong"] == sum(x["is_wrong"] and not x["is_old"] for _, x in pairs)
     assert described.unsubscription["wrong_entries"] == sum(x["is_wrong"] for _, x in pairs)
     fresh = sum(x.get("state") == "fresh" for x in true_old)

@@ -50,7 +50,7 @@ def test_the_positions_5_to_9_point_at_n10_until_they_expire_and_then_watching_e
     run.advance(31)
     leaving = facts.described().unsubscription
     assert (leaving["sent"], leaving["is_silent"]) == ([], True)
-    assert (leaving["old"]["positions"], leaving["old"]["node_positions"]) == ([5, 6, 7, 8, 9], [10])
+    assert leaving["old"]["positions"] == [5, 6, 7, 8, 9]
     [waste] = leaving["old"]["publications"]
     assert run.network.ids[waste["route"][-1][1]] == "n10"
     run.advance(70)
