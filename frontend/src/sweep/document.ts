@@ -1,5 +1,6 @@
 /** Reads and writes sweep documents. The server validates them. */
 import type { Scenario } from '../run/scenario'
+import type { SweepGoal } from '../wire/messages.gen'
 
 export type Value = number | string | boolean | null | string[] | Record<string, unknown>
 
@@ -45,6 +46,7 @@ export interface SweepDocument {
   compare?: string
   /** Measures to keep; empty: those that suit the protocol. */
   metrics: string[]
+  goal?: SweepGoal
   method?: string
   timeout_s?: number
 }

@@ -1,7 +1,5 @@
 <!-- Shows the question of a sweep as a sentence, in which each phrase opens its part of the form. -->
 <script lang="ts">
-  import Icon from '../../ui/Icon.svelte'
-  import Popover from '../../ui/Popover.svelte'
   import type { Draft } from '../draft.svelte'
   import type { SweepField } from '../fields'
   import { DELIVERY_RATIO, measureOf, protocolsOnAxes } from '../measures'
@@ -11,6 +9,7 @@
   import FaultPicker from './FaultPicker.svelte'
   import FieldList from './FieldList.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
+  import Phrase from './Phrase.svelte'
 
   interface Props {
     draft: Draft
@@ -44,87 +43,29 @@
       schema: scenario.schema,
     })
   })
-  const popovers: Record<string, ReturnType<typeof Popover> | null> = $state({})
 </script>
 
 <div class="sentence" role="group" aria-label="Question" data-testid="sweep-sentence">
   {#each phrases as { key, lead, text, part } (key)}
     {const { label, width, only } = $derived(PANELS[part])}
-    {const close = () => popovers[key]?.close(true)}
-    <div class="phrase">
-      {lead}
-      <Popover bind:this={popovers[key]} {label} {width} floats buttonClass="words">
-        {#snippet button()}{text}<Icon name="chevron" small />{/snippet}
-        <div class="part">
-          {#if part === 'measure'}
-            <MeasurePicker
-              {draft}
-              {recorded}
-              chosen={metric}
-              onchoose={(name) => {
-                onmeasure(name)
-                close()
-              }}
-            />
-          {:else}
-            {#if part === 'events'}<FaultPicker {draft} />{/if}
-            <DraftForm {draft} {part} path={key} onsubmit={() => draft.hasErrors || close()} />
-            {#if part !== 'seeds'}<FieldList {draft} {only} />{/if}
-          {/if}
-        </div>
-      </Popover>
-    </div>
+    <Phrase {lead} {text} {label} {width}>
+      {#snippet children(close)}
+        {#if part === 'measure'}
+          <MeasurePicker
+            {draft}
+            {recorded}
+            chosen={metric}
+            onchoose={(name) => {
+              onmeasure(name)
+              close()
+            }}
+          />
+        {:else}
+          {#if part === 'events'}<FaultPicker {draft} />{/if}
+          <DraftForm {draft} {part} path={key} onsubmit={() => draft.hasErrors || close()} />
+          {#if part !== 'seeds'}<FieldList {draft} {only} />{/if}
+        {/if}
+      {/snippet}
+    </Phrase>
   {/each}
 </div>
-
-<style>
-  .sentence {
-    flex: none;
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-    min-height: 32px;
-    font-size: 14px;
-    color: var(--ink-2);
-  }
-  .phrase {
-    display: flex;
-    align-items: baseline;
-    gap: 6px;
-    max-width: 100%;
-  }
-  .phrase > :global(.popover) {
-    flex: 0 1 auto;
-  }
-  .phrase :global(.words) {
-    display: inline-flex;
-    align-items: center;
-    gap: 5px;
-    min-height: 32px;
-    padding: 4px 7px 4px 9px;
-    border-radius: var(--r2);
-    background: color-mix(in srgb, var(--line-2) 40%, transparent);
-    color: var(--ink);
-    font-weight: 600;
-    text-align: left;
-    overflow-wrap: anywhere;
-  }
-  .phrase :global(.words:is(:hover, [aria-expanded='true'])) {
-    background: color-mix(in srgb, var(--line-2) 75%, transparent);
-  }
-  .phrase :global(.words .ic) {
-    color: var(--ink-3);
-  }
-  .part {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 16px;
-    font-size: var(--t1);
-    color: var(--ink);
-  }
-  @media (max-width: 640px) {
-    .sentence {
-      font-size: var(--t1);
-    }
-  }
-</style>
