@@ -546,3 +546,31 @@ test('refused WebSockets are named, and a very slow link is not cut @slow', asyn
     expect(announced[0]).toBeGreaterThan(12 * bytesPerSecond)
   })
 })
+
+test('the progress of a sweep says when its connection is silent, and recovers @slow', async ({
+  page,
+  wifi,
+}) => {
+  const scenario = {
+    version: 1,
+    topology: { kind: 'line', n: 20 },
+    protocol: { name: 'psvr' },
+    duration_s: 300,
+  }
+  const data = { version: 1, base: scenario, axes: [], repetitions: 500, method: 'interpreted' }
+  const started = await page.request.post(`http://127.0.0.1:${wifi.port}/api/sweeps`, { data })
+  const { id } = (await started.json()) as { id: string }
+  let frames = 0
+  page.on('websocket', (socket) => {
+    if (socket.url().endsWith('/live')) socket.on('framereceived', () => frames++)
+  })
+  await page.goto(`${wifi.lanUrl}/sweep/${id}`)
+  await expect.poll(() => frames).toBeGreaterThan(0)
+
+  wifi.set('silent')
+  await comeOnline(page)
+  await expect(page.getByTestId('sweep-away')).toBeVisible({ timeout: 20_000 })
+  wifi.set('pass')
+  await comeOnline(page)
+  await expect(page.getByTestId('sweep-away')).toBeHidden({ timeout: 20_000 })
+})

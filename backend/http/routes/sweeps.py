@@ -10,6 +10,7 @@ from typing import Annotated, Any, BinaryIO
 
 from fastapi import Depends, Path, Query, Request, WebSocket
 from fastapi.responses import Response, StreamingResponse
+from pydantic import ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
@@ -41,7 +42,7 @@ from backend.jobs.schemas import (
     SweepValues,
 )
 from backend.live.streaming.viewer import close_reason
-from backend.live.wire.connection import Close
+from backend.live.wire.connection import Close, Ping, Pong
 from backend.system.work import OverLimit, as_json
 from engine.sweeps import Folder
 
@@ -52,6 +53,8 @@ KNOWN = {"model": Job, "description": "The same sweep already exists on this ser
 DOCUMENT = described(SweepDocument)
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
+LONGEST_PING = 100
+"""Longer messages of a viewer are not parsed."""
 FREE_CHUNKS = 32
 """Reading so few files takes milliseconds, so a class can follow a small sweep without using up its rate limit."""
 
@@ -332,7 +335,7 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
         except Refusal as refusal:
             await websocket.close(Close.UNKNOWN_SESSION, close_reason(str(refusal)))
             return
-        receiving = asyncio.create_task(_wait_for_disconnect(websocket))
+        receiving = asyncio.create_task(_answer_pings(server, websocket))
         sending = asyncio.create_task(_send_changes(server, websocket, job, visitor))
         try:
             await asyncio.wait({receiving, sending}, return_when=asyncio.FIRST_COMPLETED)
@@ -345,10 +348,18 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
         pass
 
 
-async def _wait_for_disconnect(websocket: WebSocket) -> None:
-    """Wait until the viewer disconnects, and ignore its messages."""
-    while (await websocket.receive())["type"] != "websocket.disconnect":
-        pass
+async def _answer_pings(server: Server, websocket: WebSocket) -> None:
+    """Answer the viewer's pings until it disconnects, and ignore its other messages."""
+    while (message := await websocket.receive())["type"] != "websocket.disconnect":
+        text = message.get("text") or ""
+        if len(text) > LONGEST_PING:
+            continue
+        with suppress(ValidationError):
+            pong = Pong(ref=Ping.model_validate_json(text).ref)
+            async with asyncio.timeout(server.settings.stuck_s):
+                await websocket.send_text(pong.model_dump_json())
+            # The pause limits the work that a viewer can cause.
+            await asyncio.sleep(MESSAGE_INTERVAL_S)
 
 
 async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, visitor: str | None) -> None:

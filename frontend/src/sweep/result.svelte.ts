@@ -29,7 +29,8 @@ import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
 import type { View } from './results'
-import { CLOSE } from '../wire/messages.gen'
+import { backOffMs } from '../wire/reconnecting'
+import { hasEnded, ProgressSocket } from './progressSocket'
 import { parseView, formatView } from './chartUrl'
 import { relativeTo, type Measured } from './relative'
 import { RunSession } from './runSession.svelte'
@@ -39,7 +40,6 @@ import { worstRun } from './worst'
 export const MOST_DOTS = 5000
 /** A relative chart computes its means from single runs, so it asks for as many runs as the server sends. */
 const MOST_PAIRED = 50_000
-const RETRY_MS = [500, 1000, 2000, 4000, 8000]
 const FEWEST_SEEDS = 12
 
 export class Result {
@@ -75,7 +75,7 @@ export class Result {
   private protocols = $state.raw<Protocol[]>([])
   private schema = $state.raw<Schema | null>(null)
 
-  private socket: WebSocket | null = null
+  private socket: ProgressSocket | null = null
   private tries = 0
   private timer: ReturnType<typeof setTimeout> | undefined
   private closed = false
@@ -88,7 +88,7 @@ export class Result {
   /** The chart settings and the state of the sweep for which the worst run was selected. */
   private worstFor = ''
 
-  readonly ended = $derived(this.job !== null && ['done', 'failed', 'cancelled'].includes(this.job.state))
+  readonly ended = $derived(this.job !== null && hasEnded(this.job))
   /** The card of the paper's experiment whose title this sweep has. */
   readonly paper = $derived(PAPER_CARDS.find(({ sweep }) => sweep === this.document?.name))
   readonly protocol = $derived(
@@ -238,8 +238,7 @@ export class Result {
 
   private retryLater(what: () => void): void {
     clearTimeout(this.timer)
-    const pause = RETRY_MS[Math.min(this.tries++, RETRY_MS.length - 1)] ?? 0
-    if (!this.closed) this.timer = setTimeout(what, pause * (0.8 + 0.4 * Math.random()))
+    if (!this.closed) this.timer = setTimeout(what, backOffMs(this.tries++))
   }
 
   /** Tries again at once. */
@@ -251,29 +250,21 @@ export class Result {
 
   /** Follows the progress of the sweep. */
   private connect(): void {
-    clearTimeout(this.timer)
     this.socket?.close()
-    const socket = (this.socket = new WebSocket(sweepsApi.live(this.id)))
-    socket.addEventListener('message', (e) => {
-      if (socket !== this.socket || typeof e.data !== 'string') return
-      this.tries = 0
-      this.offline = false
-      const job = JSON.parse(e.data) as Job
-      // Without cookies a socket cannot tell who asks.
-      this.receive({ ...job, yours: this.job?.yours ?? job.yours })
-    })
-    socket.addEventListener('close', (e) => {
-      if (socket !== this.socket || this.closed) return
-      this.socket = null
-      if (e.code === CLOSE.UNKNOWN_SESSION) {
+    this.socket = new ProgressSocket(this.id, {
+      job: (job) => {
+        this.offline = false
+        // Without cookies a socket cannot tell who asks.
+        this.receive({ ...job, yours: this.job?.yours ?? job.yours })
+      },
+      waiting: ({ reason, isOutage }) => {
+        this.refusal = reason
+        this.offline = isOutage && !this.ended
+      },
+      deleted: () => {
         this.missing = true
         this.problem = { path: '', value: '', allowed: '', message: 'this sweep was deleted' }
-      } else if (!this.ended) {
-        // Say nothing before the second try.
-        this.refusal = e.code === CLOSE.FULL ? e.reason : ''
-        this.offline = this.tries > 0 || this.refusal !== ''
-        this.retryLater(() => this.connect())
-      }
+      },
     })
   }
 
@@ -300,10 +291,10 @@ export class Result {
       if (this.job.failed) this.failures = await sweepsApi.failures(this.id)
       await this.maps.refresh(this.job)
       await this.fetchDots()
+      this.tries = 0
     } catch {
       this.summaryVersion = -1
-      // Without a socket, reconnecting refreshes as well.
-      if (this.socket || this.ended) this.retryLater(() => void this.refresh())
+      this.retryLater(() => void this.refresh())
     } finally {
       this.fetching = false
     }

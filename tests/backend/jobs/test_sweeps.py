@@ -485,6 +485,10 @@ def test_a_sweeps_websocket_closes_when_the_sweep_is_deleted(own_server: Callabl
     with connect(f"ws://127.0.0.1:{server.port}/api/sweeps/{id}/live") as socket:
         assert json.loads(socket.recv(PATIENCE_S))["state"] == "running"
         wait_for(lambda: server.server.state.jobs.all[id].watchers == 1, "the watcher")
+        socket.send("not a ping")
+        socket.send(json.dumps({"type": "ping", "ref": 7}))
+        answers = iter(lambda: json.loads(socket.recv(PATIENCE_S)), None)
+        assert next(answer for answer in answers if "state" not in answer) == {"type": "pong", "ref": 7}
         server.http.delete(f"/api/sweeps/{id}")
         with suppress(ConnectionClosedError):
             for text in socket:
