@@ -53,6 +53,10 @@
   .place .actions {
     justify-content: end;
   }
+  /* A button that may wrap would get too narrow a column, and cover the title. */
+  .place .actions > :global(:is(.link, .past)) {
+    white-space: nowrap;
+  }
   .place .actions > :global(:first-child) {
     margin-left: 0.7em;
   }
