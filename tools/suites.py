@@ -162,7 +162,6 @@ _SUITES = [
         [Check("browsers", [BIN / "node", "frontend/baseline/check.ts"], ignores=(*_PROSE, *_PYTHON))],
         "whether the oldest supported browsers have every feature that the web UI uses",
         needs_page=True,
-        background=True,
     ),
     Suite(
         "budget",
