@@ -18,7 +18,6 @@ from pydantic import BaseModel, TypeAdapter
 from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, gallery
-from backend.catalogue import field_titles as field_titles_module
 from backend.catalogue import file_formats, networks, protocols
 from backend.choices import answers as choices
 from backend.http import bodies, check_bodies
@@ -41,6 +40,7 @@ from engine.run.code import types as code_types
 from engine.run.measure import figure_types
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
+from engine.scenario import field_titles as field_titles_module
 from engine.scenario.proposal import proposed_workload
 from engine.sweeps import goal
 from engine.sweeps.decision import answer
@@ -271,7 +271,7 @@ def generate() -> dict[Path, str]:
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
         WIRE / "secrets.gen.ts": declarations_ts("engine/documents/secret_fields.py", "SECRETS", secrets()),
         WIRE / "titles.gen.ts": declarations_ts(
-            "backend/catalogue/field_titles.py", "TITLES", field_titles()
+            "engine/scenario/field_titles.py", "TITLES", field_titles()
         ),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }

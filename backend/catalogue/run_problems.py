@@ -5,12 +5,12 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend.catalogue.field_titles import titles_in_warnings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.warning_kinds import Form, RunWarning, WarningKind
 from engine.core.warning_text import in_web_ui
 from engine.interpreted.checked_port import ManyInFlight, MessageStorm
+from engine.scenario.field_titles import titles_in_warnings
 
 StopKind = Literal["message-storm", "code-error", "scenario-error"]
 _FORM_OF_PATH: dict[str, Form] = {"protocol.params": "protocol", "radio": "radio", "workload": "traffic"}

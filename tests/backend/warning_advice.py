@@ -6,12 +6,12 @@ As a program, this module prints the warnings of these scenarios for the tests o
 import json
 import sys
 
-from backend.catalogue.field_titles import titles_in_warnings
 from backend.catalogue.run_problems import details
 from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.measure.books import books_of
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
+from engine.scenario.field_titles import titles_in_warnings
 from tests.backend.choices.pickers import served
 from tests.backend.test_warning_list import (
     CASES,

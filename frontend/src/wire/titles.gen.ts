@@ -1,4 +1,4 @@
-// Written by tools/gen_wire.py from backend/catalogue/field_titles.py. Do not edit.
+// Written by tools/gen_wire.py from engine/scenario/field_titles.py. Do not edit.
 /* eslint-disable */
 
 export const TITLES = {

@@ -66,6 +66,11 @@ def title_of(name: str) -> str:
     return " ".join(SPELLED.get(word, word) for word in stem.split("_")).capitalize()
 
 
+def unit_of(name: str) -> str:
+    """Return the unit of a field, such as "dBm" for `tx_dbm`, or "" if it has none."""
+    return NAMED[name][1] if name in NAMED else UNITS.get(next(filter(name.endswith, UNITS), ""), "")
+
+
 @cache
 def titles_in_warnings() -> dict[str, str]:
     """Return the title of each name or path that a warning can pass to `titled`."""
