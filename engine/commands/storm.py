@@ -45,12 +45,15 @@ class Storm(Command):
     """
 
     title = "Fault storm"
-    wording = Wording("a storm[ at {nodes}]", "begins, for {duration_s}", "began", "fault storms begin")
+    wording = Wording("a storm[ at {nodes}]", "begins[, for {duration_s}]", "began", "fault storms begin")
     symbol, effect = "storm", "fault"
     covered_by = ()  # its faults are commands of their own
 
     do: Literal["storm"]
-    duration_s: Duration = Field(description="how long the fault storm lasts")
+    duration_s: Duration | None = Field(
+        default=None,
+        description="how long the fault storm lasts; default: from the start of the traffic until the run ends",
+    )
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] | None = Field(
         default=None, description="the seed of its random choices; default: the scenario's"
     )
@@ -78,8 +81,8 @@ class Storm(Command):
 
     @property
     def faults(self) -> float:
-        """The expected number of faults, including those that find no target."""
-        return self.duration_s * sum(self.rates.values())
+        """The expected number of faults, including those that find no target. It is 0 until the duration is known."""
+        return (self.duration_s or 0.0) * sum(self.rates.values())
 
     @property
     def disturbs(self) -> bool:
@@ -88,16 +91,21 @@ class Storm(Command):
     @property
     def new_nodes(self) -> float:
         """An upper estimate of the nodes that join: the mean of the Poisson distribution plus five standard deviations."""
-        expected = self.joins_per_s * self.duration_s
+        expected = self.joins_per_s * (self.duration_s or 0.0)
         return expected + 5 * sqrt(expected)
 
     @model_validator(mode="after")
     def _some(self) -> Storm:
-        """Check that the fault storm has at least one non-zero rate, and at most MAX_STORM expected faults."""
-        if not self.rates:
+        """Check that the fault storm states a rate, and has at most MAX_STORM expected faults.
+
+        A stated rate may be 0, so that the axis of a sweep can begin with the undisturbed run.
+        """
+        if not any(name.endswith("_per_s") for name in self.model_fields_set):
             raise invalid(
                 "this fault storm has no faults", "at least one rate above 0, such as link_flaps_per_s"
             )
+        if self.joins_per_s and self.duration_s is None:  # the tables are sized before the times are known
+            raise invalid("nodes join in a fault storm without an end", "joins_per_s only with a duration_s")
         if (faults := self.faults) > MAX_STORM:
             allowed = f"at most {MAX_STORM:,} faults: lower rates, or a shorter duration_s"
             raise invalid(f"about {readable(round(faults))} faults in one fault storm", allowed)
@@ -122,16 +130,37 @@ class Storm(Command):
         self, registry: NodeRegistry, seed: int, index: int, taken: Iterable[str]
     ) -> Sequence[Command]:
         """Return the faults in order of time. Without `seed`, they are drawn from the scenario's seed and `index`."""
+        begin, end = self.span(registry.traffic_s)
+        if (faults := (end - begin) * sum(self.rates.values())) > MAX_STORM and self.duration_s is None:
+            allowed = f"at most {MAX_STORM:,} faults: lower rates, or a duration_s"
+            raise ScenarioError(f"events[{index}]", f"about {faults:,.0f} faults", allowed, "too many faults")
         return _Writer(self, registry, seed, index, set(taken)).write()
+
+    def span(self, traffic_s: tuple[float, float]) -> tuple[float, float]:
+        """Return the times between which faults occur, in a run whose traffic begins and ends at these times."""
+        if self.duration_s is None:
+            return max(self.t, traffic_s[0]), max(self.t, *traffic_s)
+        return self.t, min(self.t + self.duration_s, MAX_TIME_S)
 
     def apply(self, simulation: World, index: int) -> None:
         """Do nothing, because the faults are separate commands."""
 
 
+def follows_traffic(event: Command) -> bool:
+    """Return whether this is a fault storm without a duration, which adapts to the run's times and changes none of them."""
+    return isinstance(event, Storm) and event.duration_s is None
+
+
 def check_storms(events: Iterable[Command]) -> None:
-    """Raise ScenarioError if the fault storms among a scenario's events have more than MAX_STORMS expected faults."""
-    faults = 0.0
+    """Raise ScenarioError if the fault storms among a scenario's events have more than MAX_STORMS expected faults.
+
+    Only one of them may lack a duration, because its faults cannot be counted yet.
+    """
+    faults, without_duration = 0.0, 0
     for k, event in enumerate(events):
+        if (without_duration := without_duration + follows_traffic(event)) > 1:
+            allowed = "a duration_s, or all rates in one storm"
+            raise ScenarioError(f"events[{k}]", "storm", allowed, "a second fault storm without a duration")
         if isinstance(event, Storm) and (faults := faults + event.faults) > MAX_STORMS:
             allowed = f"at most {MAX_STORMS:,} faults in all fault storms together: fewer or shorter storms, or lower rates"
             value = f"about {faults:,.0f} faults with this storm"
@@ -147,7 +176,7 @@ class _Writer:
         seed: the scenario's seed; index: the storm's index among its events; taken: ids that new nodes must not get.
         """
         self.storm, self.registry, self.taken = storm, registry, taken
-        self.end = min(storm.t + storm.duration_s, MAX_TIME_S)
+        self.begin, self.end = storm.span(registry.traffic_s)
         # A storm with its own seed draws the same faults wherever it stands among the events.
         self.seed, self.stream = (seed, index) if storm.seed is None else (storm.seed, 0)
         self.prefix = f"storm{index + 1}"
@@ -196,7 +225,7 @@ class _Writer:
             target_stream = Stream(self.seed, f"storm {name}, what", self.stream)
             faults += [
                 (t, order, handlers[name], target_stream)
-                for t in poisson(time_stream, rate, self.storm.t, self.end)
+                for t in poisson(time_stream, rate, self.begin, self.end)
             ]
         # Sort by time, and at equal times by the kind of fault. Each handler appends its commands to `self.events`.
         for t, _, handler, target_stream in sorted(faults, key=lambda moment: moment[:2]):

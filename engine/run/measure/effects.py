@@ -23,6 +23,7 @@ from engine.commands.outage import Target, only_part
 from engine.commands.request import Request
 from engine.commands.reschedule import Reschedule
 from engine.commands.set_timer import SetTimer
+from engine.commands.storm import Storm
 from engine.commands.world import Pair, directions
 from engine.run.environment.inputs import knows_places
 from engine.run.simulation.simulation import Simulation
@@ -47,12 +48,14 @@ def takes_effect(command: Command, targets: Collection[Target], simulation: Simu
 
 
 def _has_target(command: Command, simulation: Simulation) -> bool:
-    """Return False if the command acts only on failed nodes."""
+    """Return False if the command acts only on failed nodes, or on nothing."""
 
     def works(node: str) -> bool:
         return simulation.is_alive(simulation.network.index(node))
 
     match command:
+        case Storm():
+            return bool(command.rates)
         case Request() | SetTimer() | MoveNode() | Attach():
             return works(command.node)
         case Inject():

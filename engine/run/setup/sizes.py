@@ -102,7 +102,10 @@ class ScenarioDemand:
     @cached_property
     def _keeps_links(self) -> bool:
         """Whether no command changes a node or a link."""
-        return all(isinstance(e, Request | Corrupt | Note) for e in self._scenario.events)
+        return all(
+            not e.rates if isinstance(e, Storm) else isinstance(e, Request | Corrupt | Note)
+            for e in self._scenario.events
+        )
 
     @cached_property
     def longest_route(self) -> int:

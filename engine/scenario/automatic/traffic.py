@@ -13,7 +13,7 @@ from engine.commands.command import Command
 from engine.commands.losses import LossBurst
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
-from engine.commands.storm import Storm
+from engine.commands.storm import Storm, follows_traffic
 from engine.commands.subscribe import Subscribe
 from engine.core.declare import Role
 from engine.core.errors import ScenarioError
@@ -93,8 +93,10 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
 
 def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
     """Return the scenario with a live command appended, such that a new set-up repeats the run so far."""
-    if scenario.workload is not None and _including(event, scenario.radio) > scenario.duration_s:
-        # The command would lengthen an automatic duration, but the run has already planned its traffic.
+    if _including(event, scenario.radio) > scenario.duration_s and (
+        scenario.workload is not None or any(map(follows_traffic, scenario.events))
+    ):
+        # The command would lengthen an automatic duration, but the run has already planned its traffic or faults.
         scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
     if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
         scenario = with_automatic(scenario, warmup_s=0.0)
@@ -103,7 +105,7 @@ def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
 
 def _ends_warmup(event: Command) -> bool:
     """Return whether a command is something to measure, so that a run in whose start-up it lies gets no warm-up."""
-    return not isinstance(event, Subscribe)
+    return not (isinstance(event, Subscribe) or follows_traffic(event))
 
 
 def _subscriber(workload: Workload, network: Network, seed: int) -> int | tuple[str]:
@@ -170,7 +172,9 @@ def _span_s(radio: Radio) -> int:
 
 def _including(event: Command, radio: Radio) -> int:
     """Return the duration that includes a command's effect: the recovery from a fault, or a publication's delivery."""
-    lasts_s = event.duration_s if isinstance(event, LossBurst | Storm) else 0.0
+    if follows_traffic(event):
+        return 0
+    lasts_s = (event.duration_s or 0.0) if isinstance(event, LossBurst | Storm) else 0.0
     if not (event.disturbs or lasts_s) or isinstance(event, Request):
         return ceil(event.t + _span_s(radio) / 3)
     return ceil(event.t + lasts_s + HEALING_PERIODS * radio.protocol_hints.period_factor)

@@ -107,7 +107,7 @@ def _absences(timeline: Timeline) -> Iterator[_Absence]:
 
 def _of_storm(storm: Storm, index: int) -> Iterator[_Absence]:
     """Yield the longest absences that a fault storm can cause."""
-    end_s = storm.t + storm.duration_s
+    end_s = storm.t + (storm.duration_s or inf)
     if storm.joins_per_s:
         yield _Absence(index, 0.0, end_s, keeps_subscriptions=False)
     if storm.crashes_per_s or storm.leaves_per_s:

@@ -48,7 +48,7 @@ def _changes(timeline: Timeline) -> Iterator[tuple[float, float]]:
         if isinstance(event, Subscribe | Unsubscribe):
             yield event.t, event.t
         elif isinstance(event, Storm) and event.churn_per_s:
-            yield event.t, event.t + event.duration_s
+            yield event.t, event.t + (event.duration_s or timeline.duration_s)
     if (workload := timeline.workload) is not None:
         yield workload.subscribe_s, workload.subscribe_s
         if workload.churn_per_s:

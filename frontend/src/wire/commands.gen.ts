@@ -521,7 +521,7 @@ export const COMMANDS = {
   "storm": {
     "title": "Fault storm",
     "subject": "a storm[ at {nodes}]",
-    "present": "begins, for {duration_s}",
+    "present": "begins[, for {duration_s}]",
     "past": "began",
     "many": "fault storms begin",
     "symbol": "storm",

@@ -6,6 +6,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
+from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import share_link
@@ -198,3 +199,42 @@ def test_a_refused_fault_storm_leaves_the_run_unchanged() -> None:
         run.command({"do": "storm", "duration_s": 5.0})
     assert run.snapshot() == before
     assert isinstance(run.scenario, Scenario)
+
+
+def with_automatic_times(*events: dict[str, Any], **more: Any) -> Run:
+    document = {"version": 1, "topology": {"kind": "ring", "n": 5}, "protocol": {"name": "psvr"}}
+    return Run(load_scenario(document | {"events": list(events)} | more), engine="interpreted")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("more", [{}, {"workload": {"subscribers": 2}}])
+def test_a_storm_without_a_duration_follows_the_traffic_and_a_rate_of_0_changes_nothing(more: Any) -> None:
+    storm = {"t": 0, "do": "storm", "link_flaps_per_s": 0}
+    calm, zero = with_automatic_times(**more), with_automatic_times(storm, **more)
+    unstable = with_automatic_times(storm | {"link_flaps_per_s": 0.5}, **more)
+    assert calm.automatic == zero.automatic == unstable.automatic
+    for run in (calm, zero):
+        run.advance(60.0)
+    # The digest includes the storm's own command.
+    assert results(zero) | {"digest": ""} == results(calm) | {"digest": ""}
+    unstable.advance(1.0)
+    begin, end = calm.automatic.get("workload.start_s", 0), calm.automatic["duration_s"]
+    flaps = [x.t for x in unstable.schedule.planned if x.do == "fail-link"]
+    assert begin <= min(flaps) < begin + 15
+    assert end - 15 < max(flaps) <= end
+    # A later command must not lengthen the storm when the run is replayed.
+    unstable.command({"do": "storm", "duration_s": 900.0, "crashes_per_s": 0.001})
+    assert Run(load_scenario(as_document(unstable.scenario))).scenario.duration_s == end
+
+
+@pytest.mark.parametrize(
+    ("storms", "words"),
+    [
+        ([{"link_flaps_per_s": 1000}], "at most 10,000 faults"),
+        ([{"joins_per_s": 1}], "joins_per_s only with a duration_s"),
+        ([{"churn_per_s": 1}, {"crashes_per_s": 1}], "a second fault storm without a duration"),
+    ],
+)
+def test_storms_without_a_duration_have_limits(storms: list[dict[str, Any]], words: str) -> None:
+    with pytest.raises(ScenarioError, match=words):
+        with_automatic_times(*({"t": 0, "do": "storm"} | rates for rates in storms))
