@@ -25,6 +25,7 @@ MAX_VALUES = 100_000
 MAX_RUNS = 1_000_000_000
 MAX_RATIO = 1e300
 """The largest ratio between the ends of a logarithmic range, which keeps all its factors finite."""
+MAX_FACTOR = 1e12
 DIGITS = 12
 PARAMETERS_PREFIX = "protocol.params."
 
@@ -51,11 +52,18 @@ class Steps(Part):
     step: Bound | None = None
     count: Annotated[int, WholeNumber(1, MAX_RUNS, "values")] | None = None
     scale: Literal["linear", "log"] = "linear"
+    times: Annotated[float, Number(0, 1e12, open_low=True)] | None = Field(
+        default=None, description="in a zip, instead of values: this multiple of the first field's values"
+    )
 
     @model_validator(mode="after")
     def _check(self) -> Steps:
         """Check that the axis has either a list of values or a complete range, but not both."""
         range_fields = [self.start, self.to, self.step, self.count]
+        if self.times is not None:
+            if self.values or self.labels or self.scale != "linear" or range_fields != [None] * 4:
+                raise invalid("`times` beside values or a range", "only `path` and `times`")
+            return self
         if self.values is not None:
             if any(part is not None for part in range_fields) or self.scale != "linear":
                 raise invalid("values beside a range", RANGE)
@@ -235,6 +243,20 @@ def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -
     return Column(steps.path, steps, _size(steps, at), "int64" if integers else "double")
 
 
+def multiple(first: Column, steps: Steps, at: str) -> Column:
+    """Build the Column for a field with `times`, in a zip that begins with `first`. Raises ScenarioError at path `at`."""
+    assert steps.times is not None
+    if first.size > MAX_VALUES:
+        allowed = f"a first field with at most {MAX_VALUES:,} values"
+        raise ScenarioError(f"{at}.times", steps.times, allowed, "too many values to multiply")
+    factors = [first.at(j) for j in range(first.size)]
+    if not all(type(x) in (int, float) and abs(x) <= MAX_FACTOR for x in factors):
+        allowed = f"`values` here, or a first field whose values are all numbers up to {MAX_FACTOR:g}"
+        raise ScenarioError(f"{at}.times", steps.times, allowed, f"{first.path} cannot be multiplied")
+    values = tuple(float(f"{x * steps.times:.{DIGITS}g}") for x in factors)
+    return Column(steps.path, steps.model_copy(update={"values": values}), first.size, "double")
+
+
 def _size(steps: Steps, at: str) -> int:
     """Return the number of values in the range at the document path `at`. Raises ScenarioError above MAX_RUNS."""
     if steps.count is not None:
@@ -326,13 +348,19 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
     """
     result, location_by_path = [], dict[str, str]()
     for k, axis in enumerate(axes):
-        columns = []
+        columns: list[Column] = []
         parts = axis.zip if isinstance(axis, Zip) else (axis,)
         for i, steps in enumerate(parts):
             location = f"axes[{k}].zip[{i}]" if isinstance(axis, Zip) else f"axes[{k}]"
             _check_path(steps.path, location, location_by_path)
             location_by_path[steps.path] = location
-            columns.append(column(steps, location, first=i == 0, zipped=len(parts) > 1))
+            if steps.times is None:
+                columns.append(column(steps, location, first=i == 0, zipped=len(parts) > 1))
+            elif columns:
+                columns.append(multiple(columns[0], steps, location))
+            else:
+                allowed = "`times` only in a zip, after a field with values or a range"
+                raise ScenarioError(f"{location}.times", steps.times, allowed, "nothing to multiply")
         sizes = [c.size for c in columns]
         if len(set(sizes)) > 1:
             counted = " and ".join(f"{size:,}" for size in sizes)

@@ -19,7 +19,7 @@ from engine.scenario.automatic.rivals import check_rates
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
-from engine.sweeps.axes import DIGITS, Axis, Column
+from engine.sweeps.axes import DIGITS, Axis, Column, multiple
 from engine.sweeps.grid import Sweep
 from engine.sweeps.node_names import Networks
 from engine.sweeps.static_runs import check_routes
@@ -58,8 +58,10 @@ def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis,
     """Return the axes with their ranges rounded to whole numbers wherever the scenario field requires whole numbers."""
     result = []
     for k, axis in enumerate(axes):
-        columns = []
-        for c in axis.columns:
+        columns: list[Column] = []
+        for given in axis.columns:
+            # A multiple follows the rounded values of the first field.
+            c = multiple(columns[0], given.steps, f"axes[{k}]") if given.steps.times else given
             is_double = c.type == "double"
             columns.append(c.rounded(f"axes[{k}]") if is_double and _needs_whole(base, axes, c) else c)
         result.append(replace(axis, columns=tuple(columns)))
@@ -279,7 +281,7 @@ def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
                 return ScenarioError(
                     f"{location}.path", c.path, error.allowed, f"{error.path}: {error.problem}"
                 )
-            path = location if c.steps.values is None else f"{location}.values[{j}]"
+            path = location if c.steps.values is None or c.steps.times else f"{location}.values[{j}]"
             return ScenarioError(
                 path, error.value, error.allowed, f"{error.path}: {error.problem or 'not allowed'}"
             )

@@ -58,3 +58,34 @@ def test_an_axis_gets_a_prefix_if_its_name_is_taken_in_any_letter_case():
             assert axis_columns(unchecked({"path": path, "values": [1]})) == {path: f"axis.{path}"}
     found = unchecked(*({"path": path, "values": [1]} for path in ("x.ab", "x.Ab", "x.AB")))
     assert list(row_columns(found))[3:6] == ["x.ab", "axis.x.Ab", "axis.axis.x.AB"]
+
+
+def multiples(first, times, path="protocol.params.forget_s"):
+    found = sweep({"zip": [first, {"path": path, "times": times}]})
+    return [found.point(k)[path] for k in range(found.points)]
+
+
+def test_a_zipped_field_can_be_a_multiple_of_the_first_field():
+    lease = {"path": "protocol.params.lease_s"}
+    assert multiples(lease | {"values": [0.7, 1.1, 8]}, 3) == [2.1, 3.3, 24]
+    assert multiples(lease | {"from": 2, "to": 8, "step": 2, "scale": "log"}, 2.5) == [5, 10, 20]
+    # The first field takes whole numbers, so its middle value is 14 and not 14.14.
+    nodes = {"path": "topology.n", "from": 10, "to": 20, "count": 3, "scale": "log"}
+    assert multiples(nodes, 0.5, "topology.mean_degree") == [5, 7, 10]
+
+
+@pytest.mark.parametrize(
+    ("axis", "words"),
+    [
+        ({"path": "radio.loss", "times": 2}, r"axes\[0\].times.*nothing to multiply"),
+        ({"zip": [{"path": "radio.loss", "values": [0], "times": 2}]}, "only `path` and `times`"),
+        ({"zip": [{"path": "name", "values": ["a"]}, {"path": "radio.loss", "times": 2}]}, "name cannot be"),
+        (
+            {"zip": [{"path": "warmup_s", "values": [10, 11]}, {"path": "topology.n", "times": 1.5}]},
+            r"zip\[1\]: .*topology.n: not a whole number",
+        ),
+    ],
+)
+def test_a_multiple_that_has_no_valid_values_is_refused(axis, words):
+    with pytest.raises(ScenarioError, match=words):
+        sweep(axis)
