@@ -125,7 +125,7 @@ export abstract class Reconnecting {
     if (this.isRemote) recoverRequests()
   }
 
-  protected closedByServer(_: CloseEvent): void {
+  protected closedByServer(_event: CloseEvent): void {
     this.fail('closed')
   }
 
