@@ -23,6 +23,7 @@ import numba
 from engine.compiled import inlining, machine_code
 from engine.compiled.fingerprint import fingerprint
 from engine.compiled.location import home
+from engine.compiled.permission import PERMISSION, NotCompiled
 from engine.compiled.snapshot import Snapshot, compilable
 from engine.core.errors import OutsideSubset
 
@@ -149,11 +150,17 @@ def compiled(
     compile_unlocked = inlining.outermost(dispatcher, vectorise=vectorise).compile
 
     def compile_(signature: Any) -> Any:
-        """Load or compile the function for a signature, and hold the folder's lock if it has to be compiled."""
+        """Load or compile the function for a signature, and hold the folder's lock if it has to be compiled.
+
+        Raises NotCompiled: see `permission`.
+        """
         if place in used:
             _prepare(place)  # the cache may have been deleted since
         with ExitStack() as cleanup:
-            if not disk_cache.holds(signature, dispatcher.targetctx):
+            is_missing = not disk_cache.holds(signature, dispatcher.targetctx)
+            if is_missing and PERMISSION.get() == "refused":
+                raise NotCompiled
+            if is_missing and PERMISSION.get() == "granted":
                 from filelock import FileLock  # takes as long as loading the code
 
                 # Without locks, two processes may do the same work.
