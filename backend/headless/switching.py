@@ -3,11 +3,13 @@
 The compiled engine starts again from the beginning. That takes a small part of the time used so far, and gives the same
 results. If another core is free, a second process compiles while the interpreted engine continues, so the run ends with
 whichever engine is ready first.
+
+A loop of short runs is treated like one long run. Its length is unknown, so it is expected to continue for a share of the
+time that it has been interpreted so far. A short loop thus never compiles.
 """
 
 import atexit
 import json
-import os
 import subprocess
 import sys
 import tempfile
@@ -16,14 +18,15 @@ import timeit
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cache
-from pathlib import Path
 
+from backend.headless.child import ringcast_process
 from backend.headless.unwatched import needs_layout, start_run
 from backend.system.platforms import cores
 from backend.system.terminal import clear_progress, is_terminal
-from engine.core.errors import Interruption, OutsideSubset, ScenarioError
+from engine.compiled.permission import NotCompiled
+from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
-from engine.run.setup.engine_choice import Code, Place
+from engine.run.setup.engine_choice import MOST_CODES, Code, Place
 from engine.run.setup.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario, as_document
 
@@ -43,30 +46,74 @@ HINT_S = 2.0
 MEASURE_S = 0.05
 """The speed of a run is measured over at least this time."""
 MEASURE_EVENTS = 2_000
+LOOP_CONTINUES = 0.5
+"""The share of its time so far for which a loop is expected to continue."""
+LOOP_RUN_S = 0.02
+"""A run that is simulated sooner gains too little from the compiled engine, and does not count for its loop."""
+
+Advance = Callable[[Run, float, int], bool]
 
 _compilers: dict[Code, subprocess.Popen[bytes]] = {}
 """The background compiler processes. They outlive their run, for the benefit of later runs, and end with this process."""
+_loops: dict[Code, tuple[float, float]] = {}
+"""The CPU time and the elapsed time for which this process has interpreted runs that could have used some code."""
 
 
 def play_to_end(
-    run: Run, end_s: float, slices: Mapping[str, int], show: Callable[[Run], object], *, may_switch: bool
+    run: Run,
+    end_s: float,
+    slices: Mapping[str, int],
+    show: Callable[[Run], object],
+    *,
+    may_switch: bool,
+    advance: Advance = Run.advance,
 ) -> Run:
     """Simulate until `end_s`, and return the finished run: `run`, or with `may_switch` perhaps its compiled replacement.
 
     slices: for each engine, the number of events between two calls of `show`.
     show: is given the run that has got furthest, so that progress never falls while the replacement catches up.
+    advance: is called instead of `Run.advance`, also for the replacement.
 
     Raises: ScenarioError
     """
     original = run
     if may_switch and run.engine == "interpreted" and run.protocol.compiled and HAS_NUMBA:
-        run = _interpret(run, end_s, slices[run.engine], show)
-    while not run.advance(end_s, slices[run.engine]):
+        run = _for_the_loop(run) or _interpret(run, end_s, slices[run.engine], show, advance)
+    while not advance(run, end_s, slices[run.engine]):
         show(run if run.events >= original.events and run.now >= original.now else original)
     return run
 
 
-def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object]) -> Run:
+def _for_the_loop(run: Run) -> Run | None:
+    """Return a compiled replacement of a new run if the earlier runs justify compiling, and otherwise None."""
+    code = Code.of(run.protocol, run.scenario.radio)
+    cpu_s, wall_s = _loops.get(code, (0.0, 0.0))
+    if (left_s := LOOP_CONTINUES * cpu_s) <= BACKGROUND_S:
+        return None
+    compiled = None
+    with suppress(OutsideSubset, ScenarioError):
+        if (compiled := _take_over(run, code, left_s, _has_free_core(cpu_s, wall_s))) is None:
+            return None
+    # The count starts again, so that code that fails or becomes outdated is not compiled for each further run.
+    _loops.pop(code, None)
+    return compiled
+
+
+def _count_for_the_loop(code: Code, cpu_s: float, wall_s: float) -> None:
+    """Add the times of a run that was interpreted to its end to those of the earlier runs."""
+    if len(_loops) >= MOST_CODES:
+        _loops.clear()
+    if cpu_s > LOOP_RUN_S:
+        earlier_cpu_s, earlier_wall_s = _loops.get(code, (0.0, 0.0))
+        _loops[code] = earlier_cpu_s + cpu_s, earlier_wall_s + wall_s
+
+
+def _has_free_core(cpu_s: float, wall_s: float) -> bool:
+    """Return whether the machine is not busy, which shows in a thread that gets nearly all elapsed time as CPU time."""
+    return cores() > 1 and cpu_s > UNDISTURBED * wall_s
+
+
+def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object], advance: Advance) -> Run:
     """Advance an interpreted run, and return a new compiled run as soon as that is expected to finish sooner.
 
     Returns `run` itself if it reaches the virtual time `end_s` first, or if it turns out that it cannot be compiled.
@@ -76,7 +123,7 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
     cpu_start = cpu_at_sample = time.thread_time()  # CPU time: other programs slow both engines down alike
     wall_start = time.perf_counter()
     virtual_at_sample, previous_left_s, events_shown = run.now, 0.0, 0
-    while not run.advance(end_s, min(events, MEASURE_EVENTS)):
+    while not advance(run, end_s, min(events, MEASURE_EVENTS)):
         if run.events - events_shown >= events:
             show(run)
             events_shown = run.events
@@ -93,15 +140,16 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
             min(previous_left_s, latest_left_s) - REPLAY * (cpu_now - cpu_start),
             latest_left_s,
         )
-        # If this thread gets nearly all of the elapsed time as CPU time, the machine is not busy.
-        has_free_core = cores() > 1 and cpu_now - cpu_start > UNDISTURBED * (time.perf_counter() - wall_start)
+        has_free_core = _has_free_core(cpu_now - cpu_start, time.perf_counter() - wall_start)
         try:
             if (compiled := _take_over(run, code, saving_s, has_free_core)) is not None:
                 return compiled
         except (OutsideSubset, ScenarioError):  # also if its arrays need too much memory
             return run
         cpu_at_sample, virtual_at_sample = time.thread_time(), run.now
-    if time.thread_time() - cpu_start > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
+    cpu_s = time.thread_time() - cpu_start
+    _count_for_the_loop(code, cpu_s, time.perf_counter() - wall_start)
+    if cpu_s > HINT_S and is_terminal() and _is_ahead_of_time(run, code):
         clear_progress()
         print(f"After `ringcast compile {code.protocol}`, runs like this one are faster", file=sys.stderr)
     return run
@@ -127,7 +175,7 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
         if left_s <= READY_S[availability]:
             return None
         # If the cache lacks the code after all, `_refuse` aborts the set-up, and the code counts as missing.
-        with suppress(_NotCompiled):
+        with suppress(NotCompiled):
             drawn = needs_layout(run.scenario)
             return Run(run.scenario, trace="none", engine="compiled", compiling=_refuse, drawn=drawn)
     # A second process would not know a plug-in that a program has registered.
@@ -148,31 +196,19 @@ def _slowness() -> float:
     return max(1.0, min(probes_s) / _PROBE_S)  # the clock of Windows is too coarse to time the probe
 
 
-class _NotCompiled(Interruption):
-    """The cache does not hold the code after all."""
-
-
 def _refuse(title: str) -> None:
     """Abort a run's set-up when it would begin to compile."""
-    raise _NotCompiled
+    raise NotCompiled
 
 
 def _start_compiler(scenario: Scenario) -> subprocess.Popen[bytes]:
     """Start a process that fills the cache of compiled code by simulating the first instant of the scenario."""
-    arguments = ("-P", "-m", "backend.cli", "run", "-", "--engine", "compiled", "--until", "1e-9")
-    # The child must import this copy of Ringcast; `-P` keeps the working folder out of its import path.
-    python_path = os.pathsep.join(
-        filter(None, (str(Path(__file__).parents[2]), os.environ.get("PYTHONPATH")))
-    )
+    words = ("run", "-", "--engine", "compiled", "--until", "1e-9")
     with tempfile.TemporaryFile() as document:
         document.write(json.dumps(as_document(scenario)).encode())
         document.seek(0)
-        process = subprocess.Popen(
-            [sys.executable, *arguments],
-            stdin=document,
-            stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL,
-            env={**os.environ, "PYTHONPATH": python_path},
+        process = ringcast_process(
+            words, {}, stdin=document, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
         )
     atexit.register(_end, process)
     return process

@@ -1,7 +1,7 @@
 """Estimates whether the compiled engine finishes a run sooner, from the run's length and the cache state of the code.
 
-The engine has no clock, so it compares estimated numbers of events. An estimate counts only what timers send, and is
-therefore rather too low. `backend.headless.switching` measures the time, and corrects the choice during the run.
+The engine has no clock, so it compares estimated numbers of events. `backend.headless.switching` measures the time, and
+corrects the choice during a run and in a loop of runs.
 """
 
 import sys
@@ -18,13 +18,21 @@ from engine.radios.radio import Radio
 Place = Literal["loaded", "cached", "missing"]
 """The cache state of a protocol's machine code: in this process, on the disk, or not compiled yet."""
 
-WORTH_LOADING = 200_000
-EVENTS_NEEDED: dict[Place, int] = {"loaded": 20_000, "cached": WORTH_LOADING, "missing": 5_000_000}
+EVENTS_NEEDED: dict[Place, int] = {"loaded": 4_000, "cached": 100_000, "missing": 5_000_000}
 """The interpreted engine simulates about so many events while the compiled engine gets ready."""
+MOST_CODES = 100
+"""A long-lived process may see any number of edited protocols, so it counts the events of only so many."""
 
 _loaded: set["Code"] = set()
 _interpreted: Counter["Code"] = Counter()
-"""The events of the long runs that this process has interpreted for lack of code."""
+"""The events that this process has interpreted for lack of code, since it last looked for that code in the cache."""
+
+
+class Events(NamedTuple):
+    """Two estimates of the events of a run: what its timers send, and that plus a flood for each publication."""
+
+    least: float
+    most: float
 
 
 class Code(NamedTuple):
@@ -43,22 +51,32 @@ class Code(NamedTuple):
         """Return the cache state of the code. "cached" is only a hint, because the exact answer needs numba."""
         return "loaded" if self in _loaded else "cached" if self._notes() else "missing"
 
-    def pays(self, events: float) -> bool:
-        """Return whether the compiled engine finishes this many events sooner. Earlier long interpreted runs count too."""
-        if self not in _loaded and events <= WORTH_LOADING:
-            return False  # without a look at the disk
-        return events + _interpreted[self] > EVENTS_NEEDED[self.place()]
+    def pays(self, events: Events) -> bool:
+        """Return whether the compiled engine finishes a run of these events sooner.
 
-    def note_interpreted(self, events: float) -> None:
-        """Record that a run of this many events is interpreted, so that a series of such runs can justify compiling."""
-        if events > WORTH_LOADING:
-            _interpreted[self] += int(events)
+        Loading is quick, so the high estimate and the earlier interpreted runs justify it. Compiling is slow, so only
+        the low estimate of this run does.
+        """
+        if events.most <= EVENTS_NEEDED["loaded"]:
+            return False
+        if self in _loaded:
+            return True
+        if events.most + _interpreted[self] <= EVENTS_NEEDED["cached"]:
+            return False  # without a look at the disk
+        _interpreted.pop(self, None)
+        return events.least > EVENTS_NEEDED["missing"] or self.place() == "cached"
+
+    def note_interpreted(self, events: Events) -> None:
+        """Record that a run is interpreted, so that a series of short runs can justify loading the code."""
+        if len(_interpreted) >= MOST_CODES:
+            _interpreted.clear()
+        if events.most > EVENTS_NEEDED["loaded"]:
+            _interpreted[self] += int(events.most)
 
     def note_loaded(self, folder: Path) -> None:
         """Record that the code was loaded from, or compiled into, this cache folder, and leave a marker file there."""
         if self not in _loaded:
             _loaded.add(self)
-            _interpreted.pop(self, None)
             with suppress(OSError):
                 (folder / self._note_name()).touch()
 

@@ -25,7 +25,7 @@ from engine.run.environment.topics import Channels, ChannelsAndContents, Content
 from engine.run.memory import check_memory, parts_of
 from engine.run.setup.checks import checked, most_subscriptions
 from engine.run.setup.depth_limit import first_limit
-from engine.run.setup.engine_choice import Code
+from engine.run.setup.engine_choice import Code, Events
 from engine.run.setup.sizes import ScenarioDemand, Sizes
 from engine.run.simulation import snapshot
 from engine.run.simulation.simulation import InterpretedSimulation, Simulation
@@ -155,6 +155,14 @@ class Setup:
             return False
         return True
 
+    def _events(self, planned_s: float | None) -> Events:
+        """Estimate the events of so many virtual seconds, by default of the whole run."""
+        scenario, network = self.scenario, self.first_network
+        seconds = scenario.duration_s if planned_s is None else planned_s
+        publications = sum(isinstance(x, Publish) for x in (*self.schedule.planned, *scenario.events))
+        floods_per_s = publications * (network.n + 2 * len(network.links)) / scenario.duration_s
+        return Events(self.events_per_s * seconds, (self.events_per_s + floods_per_s) * seconds)
+
     def simulate(  # noqa: C901
         self,
         engine: str | Callable[[Model], Simulation],
@@ -190,7 +198,6 @@ class Setup:
             reason = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise OutsideSubset(spec.name, [reason])
         code = Code.of(spec, self.scenario.radio)
-        estimated_events = self.events_per_s * (self.scenario.duration_s if planned_s is None else planned_s)
         compares_engines = engine == "auto" and nodes <= MAX_NODES
         may_compile = (
             spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
@@ -200,7 +207,7 @@ class Setup:
             """Return whether `auto` picks the interpreter: it fits in memory, and compiling is slower or does not fit."""
             if not compares_engines:
                 return False
-            if code.pays(estimated_events) and self._fits(compiled=True):
+            if code.pays(self._events(planned_s)) and self._fits(compiled=True):
                 return False
             return self._fits(compiled=False)
 
@@ -225,8 +232,8 @@ class Setup:
             else:
                 code.note_loaded(simulation.sim.stack.place)
                 return simulation
-        if compares_engines:
-            code.note_interpreted(estimated_events)
+        if compares_engines and may_compile:
+            code.note_interpreted(self._events(planned_s))
         self.check_memory(compiled=False)
         return InterpretedSimulation(model) if saved is None else snapshot.unloaded(model, saved)
 

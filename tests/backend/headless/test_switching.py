@@ -14,7 +14,7 @@ from engine.run.batch import run_batch
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.setup import engine_choice
-from engine.run.setup.engine_choice import Code
+from engine.run.setup.engine_choice import Code, Events
 from engine.scenario.scenario import as_document, load_scenario
 
 DOCUMENT = {
@@ -36,6 +36,7 @@ def new_process(monkeypatch):
     monkeypatch.setattr(engine_choice, "_loaded", set())
     monkeypatch.setattr(engine_choice, "_interpreted", Counter())
     monkeypatch.setattr(switching, "_compilers", {})
+    monkeypatch.setattr(switching, "_loops", {})
     monkeypatch.setattr(switching, "_slowness", lambda: 1.0)
 
 
@@ -75,7 +76,7 @@ def played(monkeypatch, slice_s, wall_s=0.0):
 def test_engine_auto_uses_compiled_code_for_shorter_runs_too_once_that_code_is_loaded():
     assert CODE.place() == "cached"
     assert CODE._replace(shares_medium=True, digest="other").place() == "missing"
-    assert [chosen(events) for events in (100_000, 300_000, 100_000, 10_000)] == [
+    assert [chosen(events) for events in (50_000, 300_000, 5_000, 1_000)] == [
         *("interpreted", "compiled"),
         *("compiled", "interpreted"),
     ]
@@ -92,8 +93,50 @@ def test_with_an_empty_code_cache_engine_auto_compiles_only_for_a_long_run(cache
     assert told == ["PSVR"]
 
 
-def test_engine_auto_compiles_once_several_interpreted_runs_add_up_to_a_long_run(cache):
-    assert [chosen(2_000_000) for _ in range(3)] == ["interpreted", "interpreted", "compiled"]
+def test_short_runs_add_up_until_loading_the_code_pays():
+    assert [chosen(30_000) for _ in range(5)] == ["interpreted"] * 3 + ["compiled"] * 2
+
+
+def test_publications_justify_loading_the_code_but_not_compiling_it(request):
+    busy = DOCUMENT | {"workload": {"publishers": 4, "subscribers": 4, "start_s": 10, "rate_per_s": 30}}
+    assert [Run(load_scenario(x), engine="auto").engine for x in (DOCUMENT, busy)] == [
+        "interpreted",
+        "compiled",
+    ]
+    request.getfixturevalue("cache")
+    CODE.note_missing()
+    assert not CODE.pays(Events(least=1e6, most=1e9))
+
+
+def test_setting_up_many_runs_never_compiles_for_a_short_run(cache):
+    assert {chosen(2_000_000) for _ in range(5)} == {"interpreted"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("cores", "started_in", "compiled_in"), [(2, 4, None), (1, None, 8)])
+def test_only_a_long_loop_compiles_and_in_the_background_if_a_core_is_free(
+    monkeypatch, cache, cores, started_in, compiled_in
+):
+    # Each run takes 3 s, which is too short to compile for it alone.
+    started, engines, clock = [], [], SimpleNamespace(now=0.0)
+
+    def advance(run, end_s, _):
+        clock.now += 3.0
+        return run.advance(end_s)
+
+    def start(_):
+        started.append(len(engines) + 1)
+        return SimpleNamespace(poll=lambda: None)
+
+    times = SimpleNamespace(thread_time=lambda: clock.now, perf_counter=lambda: clock.now)
+    monkeypatch.setattr(switching, "time", times)
+    monkeypatch.setattr(switching, "cores", lambda: cores)
+    monkeypatch.setattr(switching, "_start_compiler", start)
+    for _ in range(8):
+        run = switching.play_to_end(Run(SCENARIO), 1.0, SLICES, print, may_switch=True, advance=advance)
+        engines.append(run.engine)
+    assert started == ([started_in] if started_in else [])
+    assert engines == ["compiled" if k == compiled_in else "interpreted" for k in range(1, 9)]
 
 
 @pytest.mark.slow
