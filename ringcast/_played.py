@@ -21,9 +21,11 @@ from engine.run.measure.radio_budget import rounded_columns
 from engine.run.measure.tables import pair_columns, radio_columns
 from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
+from engine.run.run import Run
 from ringcast._documents import Request
 from ringcast._labels import ByLabel
 from ringcast._node_state import declared_states
+from ringcast._recording import Recording, interval_starts
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
 ENGINES = ("auto", "compiled", "interpreted")
@@ -60,11 +62,12 @@ class Played:
     """A finished run. The constructor simulates the scenario that `read` returns.
 
     It calls `read` itself, because the available memory limits what a document may ask for.
+    With `interval_s`, it records the metrics of intervals of that length.
 
     Raises: ScenarioError
     """
 
-    def __init__(self, read: Callable[[], Request], engine: str) -> None:
+    def __init__(self, read: Callable[[], Request], engine: str, interval_s: float | None = None) -> None:
         if engine not in ENGINES:
             raise ScenarioError("engine", engine, ", ".join(ENGINES), "unknown engine")
         self._memory = available_bytes()
@@ -72,6 +75,8 @@ class Played:
             scenario, end_s, self._labels = read()
             run = start_run(scenario, "none", engine, "engine", end_s)
             end_s = run.scenario.duration_s if end_s is None else end_s
+            self._interval_s = 1.0 if interval_s is None else interval_s
+            self._recording = None if interval_s is None else Recording(interval_starts(end_s, interval_s))
             with progress_bar(run.protocol.title, end_s) as bar:
                 self.run = play_to_end(
                     run,
@@ -79,6 +84,7 @@ class Played:
                     EVENTS_PER_SLICE,
                     lambda run: bar.update(run.now - bar.n),
                     may_switch=engine == "auto",
+                    advance=Run.advance if self._recording is None else self._recording.advance,
                 )
             # The deliveries are counted now, because a later run may register another protocol of this name.
             with quiet():
@@ -106,12 +112,13 @@ class Played:
         labels_by_name = dict(zip(self.run.network.names, self.nodes, strict=True))
         return ByLabel(((label, node) for label, node in pairs if node is not None), labels_by_name)
 
-    def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
+    def over_time(self, interval_s: float | None, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
         from ringcast import _series  # it loads the sweeps
 
+        interval_s = self._interval_s if interval_s is None else interval_s
         with by_memory(self._memory), quiet():
-            return _series.over_time(self.run, self.books, interval_s, metrics)
+            return _series.over_time(self.run, self.books, self._recording, interval_s, metrics)
 
     def row(self, metrics: Sequence[str]) -> dict[str, Any]:
         """Return the results as a sweep with these metrics would store them."""

@@ -27,19 +27,21 @@ def run(
     /,
     *,
     engine: Literal["auto", "compiled", "interpreted"] = "auto",
+    interval_s: float | None = None,
     **fields: Any,
 ) -> Run:
     """Simulate a scenario to its end.
 
     scenario: a dict, a file, a share link, the name of an example, or a network as a NetworkX graph or a DataFrame.
     A dict or a file may also be a run report, whose run is then repeated.
+    interval_s: record the metrics of intervals of this length, so that `Run.over_time` need not simulate again.
     fields: fields of a scenario, which replace those of the first argument. None removes a field.
     `topology` and `mobility` may be files or DataFrames. The keywords `format`, `columns`, `sheet`, `header`, `channel`,
     `active_only`, `start_s`, `speed` and `range_m` say how they are read.
     Issues a UserWarning for each warning of the run, for each note on a file, and if links are selected automatically.
     Raises: ScenarioError
     """
-    played = Played(lambda: read_scenario(scenario, fields), engine)
+    played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
     if played.run.selected:
         warn(played.run.selection_note)
     for warning in all_warnings(played.run, played.books, after_warmup(played.run)):
@@ -111,15 +113,18 @@ class Run:
         """
         return self._played.objects()
 
-    def over_time(self, interval_s: float = 1.0, metrics: Sequence[str] | None = None) -> pd.DataFrame:
+    def over_time(
+        self, interval_s: float | None = None, metrics: Sequence[str] | None = None
+    ) -> pd.DataFrame:
         """Return the metrics of each interval of time, including the warm-up, indexed by the interval's `start_s`.
 
         An interval excludes its `end_s`, except for the last interval. Metrics of deliveries cover the publications that
         were made in the interval, and costs cover what was sent in it. `wrong`, `records` and `memory` are states at its
         end. A metric without a value is NaN.
 
-        metrics: names as in a sweep; by default all except `memory`. Costs, `records` and `memory` need a second
-        simulation of the run.
+        interval_s: by default the interval that `ringcast.run` has recorded, or else 1 s.
+        metrics: names as in a sweep; by default all except `memory`. Costs and `records` need a second simulation of
+        the run unless it has recorded this interval, and `memory` always does.
         Raises: ScenarioError
         """
         import pandas as pd

@@ -1,64 +1,63 @@
 """Computes the metrics of a finished run for each interval of time.
 
-A run records its publications and its wrong variables for the timeline, so these metrics need no simulation. It does not
-record its counters or its state over time, because every run would pay for that. For those metrics, the run is simulated
-again and read at the end of each interval.
+A run keeps its publications and its wrong variables for the timeline, so these metrics need no simulation. It records its
+counters and its state over time only on request, because every run would pay for that. Without a suitable `Recording`,
+the run is simulated again.
 """
 
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
-from math import ceil, inf
+from collections.abc import Sequence
+from math import inf
 from operator import itemgetter
 from typing import Any
 
 from backend.headless.unwatched import needs_layout
 from engine.core.errors import ScenarioError
-from engine.core.own_metrics import own_columns, unknown_metrics, unknown_warning
+from engine.core.own_metrics import own_columns, unknown_warning
 from engine.registry import PROTOCOLS
 from engine.run.measure.books import Books
-from engine.run.measure.columns import alternatives, declaration, measure, parts_of
+from engine.run.measure.columns import alternatives, declaration, parts_of, with_ratios
 from engine.run.measure.metrics import Results
-from engine.run.measure.percentiles import check_percentile
-from engine.run.measure.window import Window, counters, just_before
+from engine.run.measure.percentiles import check_percentile, delay_percentiles
+from engine.run.measure.window import counters
 from engine.run.records.deliveries import made_between
 from engine.run.run import Run
 from engine.sweeps.metrics import measured, metrics_of
-from ringcast._labels import builtin
 from ringcast._messages import warn
+from ringcast._recording import Recording, interval_starts, need_recording
 
-MOST_INTERVALS = 10_000
 
-
-def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | None) -> dict[str, list[Any]]:
+def over_time(
+    run: Run, books: Books, recording: Recording | None, interval_s: float, names: Sequence[str] | None
+) -> dict[str, list[Any]]:
     """Return a run's time series: the columns `start_s`, `end_s` and the metrics in `names`, with a row per interval.
 
-    `books` holds the run's publications and deliveries. Metrics that need more than these cause a second simulation.
+    `books` holds the run's publications and deliveries, and `recording` what was recorded during the run. Metrics that
+    need more than these cause a second simulation.
 
     Raises: ScenarioError
     """
-    starts, names = _starts(run.now, interval_s), _chosen(run, names)
+    starts, names = interval_starts(run.now, interval_s), _chosen(run, names)
     ends = [*starts[1:], inf]  # the last interval includes the last instant of the run
-    # The counts of wrong variables come from the run's samples, and need no second simulation.
-    computed = [name for name in names if declaration(name).name != "wrong"]
-    is_recorded = all(metric.covers == "publications" for metric in parts_of(computed))
-    intervals = ((run, None) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
+    metrics = parts_of(names)
+    recorded: list[dict[str, Any]] = [{} for _ in starts]
+    if to_record := need_recording(metrics):
+        if recording is None or not recording.has(starts, to_record, books):
+            recording, replay = Recording(starts, to_record, books), _restarted(run)
+            recording.advance(replay, run.now)
+            _check_same(run, replay, names)
+        for name in sorted(recording.unknown.intersection(names)):
+            warn(unknown_warning(name))
+        recorded = recording.rows
+    of_publications = [metric for metric in metrics if metric.covers == "publications"]
     rows = []
-    for start_s, end_s, (source, window) in zip(starts, ends, intervals, strict=True):
-        published = made_between(books.publications, start_s, end_s)
-        results = Results(source, published=published, window=window, books=books)
-        rows.append(measure(results, computed) | _wrong_before(run, end_s))
+    for start_s, end_s, row in zip(starts, ends, recorded, strict=True):
+        results = Results(run, published=made_between(books.publications, start_s, end_s), books=books)
+        delivered = dict(column for metric in of_publications for column in metric.columns(results))
+        percentiles = delay_percentiles(results.delays_s, names)
+        rows.append(with_ratios(row | delivered) | percentiles | _wrong_before(run, end_s))
     columns = {name: [row.get(name) for row in rows] for name in names}
     return {"start_s": starts, "end_s": [*starts[1:], run.now], **columns}
-
-
-def _starts(end_s: float, interval_s: float) -> list[float]:
-    """Return the start of each interval. The times are rounded, so that the fourth interval of 0.1 s starts at 0.3 s."""
-    shortest_s, seconds = max(end_s / MOST_INTERVALS, 1e-6), builtin(interval_s)
-    if not isinstance(seconds, int | float) or not shortest_s <= seconds < inf:
-        allowed = f"a number of at least {shortest_s:g} seconds, for at most {MOST_INTERVALS:,} intervals"
-        raise ScenarioError("interval_s", interval_s, allowed, "not a usable interval")
-    count = max(1, ceil(round(end_s / seconds, 9)))
-    return [round(k * float(seconds), 9) for k in range(count)]
 
 
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
@@ -87,27 +86,6 @@ def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
     k = bisect_left(run.samples, end_s, key=itemgetter(0))
     counts = zip(run.layers, run.samples[k - 1][1], strict=True) if k else ()
     return {f"wrong.{layer}": count for layer, count in counts}
-
-
-def _replayed(
-    run: Run, starts: Sequence[float], ends: Sequence[float], names: Sequence[str]
-) -> Iterator[tuple[Run, Window]]:
-    """Simulate the run again, and yield it with the window of each interval from `starts[k]` to just before `ends[k]`.
-
-    At the end, warn about the requested metrics `names` whose value is unknown.
-    Raises: ScenarioError if the second simulation differs from the first.
-    """
-    replay, previous_reading, unknown_names = _restarted(run), None, set[str]()
-    for start_s, end_s in zip(starts, ends, strict=True):
-        replay.advance(min(just_before(end_s), run.now))
-        # The window covers what has happened since the counters were read at the end of the previous interval.
-        window = Window(replay, start_s, previous_reading)
-        previous_reading = window.last
-        unknown_names.update(unknown_metrics(window.counters))
-        yield replay, window
-    _check_same(run, replay, names)
-    for name in sorted(unknown_names.intersection(names)):
-        warn(unknown_warning(name))
 
 
 def _check_same(run: Run, again: Run, names: Sequence[str]) -> None:

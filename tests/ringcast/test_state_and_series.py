@@ -6,11 +6,16 @@ import networkx as nx
 import pytest
 
 import ringcast
+from backend.headless.switching import EVENTS_PER_SLICE
 from engine.core.trace import SEND
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
 from ringcast import _series as series_module
+from ringcast._recording import Recording, interval_starts
 from tests.engine.run.measure.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
+from tests.engine.run.records.test_untraced import BATCHES, simulate
 from tests.engine.run.simulation.test_energy import size
 from tests.engine.support import play
 
@@ -84,6 +89,49 @@ def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulati
     assert series["delivery_ratio"][6] == (run.deliveries["published_s"] == 6).sum() / 2
 
 
+LOSSY = WARM | {
+    "topology": {"kind": "geometric", "n": 8, "mean_degree": 4},
+    "radio": {"kind": "log-distance"},
+}
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize("document", [WARM, LOSSY], ids=["ideal", "collisions"])
+def test_recorded_intervals_need_no_second_simulation_and_change_no_result(monkeypatch, document, engine):
+    plain = ringcast.run(document, engine="interpreted")
+    expected, other = plain.over_time(2.5), plain.over_time(4, ["bytes", "memory.structure"])
+    monkeypatch.setitem(EVENTS_PER_SLICE, engine, 7)
+    recorded = ringcast.run(document, engine=engine, interval_s=2.5)
+    assert recorded.over_time(4, ["bytes", "memory.structure"]).equals(other)
+    monkeypatch.delattr(series_module, "_restarted")
+    assert recorded.over_time().equals(expected)
+    assert recorded.report == plain.report
+
+
+@pytest.mark.slow
+def test_the_recording_starts_again_when_a_run_changes_its_engine():
+    recording, scenario = Recording([0, 5, 10, 15]), load_scenario(WARM)
+    assert not recording.advance(Run(scenario), 16, budget=20)
+    assert recording.advance(run := Run(scenario), 16)
+    assert sum(row["all_transmissions"] for row in recording.rows) == sum(run.transmissions.values())
+
+
+def test_a_run_with_an_invalid_interval_is_refused():
+    with pytest.raises(ringcast.ScenarioError, match="interval_s: not a usable interval"):
+        ringcast.run(PLAIN, interval_s=0)
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.usefixtures("own_registry")
+def test_recorded_intervals_leave_out_the_costs_that_turn_out_to_be_unknown():
+    series = simulate(BATCHES, interval_s=4).over_time()
+    assert series["bytes"].sum() > 0
+    assert series["bytes_for.upkeep"].isna().all()
+
+
 def counting(amount):
     """Return a protocol that counts `amount` for each publication. Its name is always the same."""
 
@@ -105,7 +153,7 @@ def test_a_time_series_uses_the_original_protocol_class_even_after_the_class_was
 
 
 def test_time_series_intervals_begin_at_round_numbers_of_seconds():
-    assert series_module._starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
+    assert interval_starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
 
 
 @pytest.mark.parametrize(
