@@ -63,7 +63,7 @@ class SweepEstimate(BaseModel):
 
     runs: int
     points: int
-    seconds: float | None = Field(description="estimated duration; null: unknown")
+    seconds: float | None = Field(description="rough estimate of the duration; null: unknown")
     disk_mb: float
     method: str = Field(description="how runs will be simulated: compiled, interpreted or routes")
     workers: int = Field(description="runs at a time")

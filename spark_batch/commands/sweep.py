@@ -20,7 +20,7 @@ from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from engine.sweeps.versions import other_engine
 from spark_batch.driver import repair
-from spark_batch.driver.calibration import calibrate
+from spark_batch.driver.calibration import foresee
 from spark_batch.driver.job import Job, check_disk, extend_folder
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
@@ -200,19 +200,29 @@ def _read(name: str) -> bytes:
 
 def _print_estimate(sweep: Sweep) -> None:
     """Print the size and duration of the sweep, and its columns."""
-
-    def report(text: str) -> None:
-        sys.stderr.write(f"{text}\n")
-
-    calibration = calibrate(sweep, report)
     lines = [
         f"points       {sweep.points:,}",
         f"runs         {sweep.runs:,}",
         f"metrics      {', '.join(sweep.metrics)}",
         f"automatic    {automatic_text(foreseen_values(sweep)) or 'nothing'}",
-        f"a run takes  about {calibration.mean * 1e3:,.1f} ms ({len(calibration.seconds)} were tried)",
-        f"all take     about {duration(calibration.mean * sweep.runs)} on one core",
+        *_time_lines(sweep),
         f"on disk      about {disk_bytes(sweep) / 1e6:,.1f} MB",
         "columns      " + ", ".join(f"{name} {kind}" for name, kind in row_columns(sweep).items()),
     ]
     sys.stdout.write("\n".join(lines) + "\n")
+
+
+def _time_lines(sweep: Sweep) -> list[str]:
+    """Return the lines of a dry run about the duration of a run and of the sweep."""
+    timed = foresee(sweep)
+    if not timed.seconds:
+        return ["a run takes  an unknown time, because the runs that were tried have failed"]
+    source = (
+        "a rough estimate, made without compiled code"
+        if timed.is_rough
+        else f"{len(timed.seconds)} were tried"
+    )
+    return [
+        f"a run takes  about {timed.mean * 1e3:,.1f} ms ({source})",
+        f"all take     about {duration(timed.mean * sweep.runs)} on one core",
+    ]

@@ -35,7 +35,7 @@ from spark_batch.commands.json_lines import reserve_stdout, write_line
 from spark_batch.driver.job import Job
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.summary import rehearse
-from spark_batch.executor.worker_state import load_code, parse_sweep
+from spark_batch.executor.worker_state import load_cached_code, parse_sweep
 from spark_batch.spark.errors import Cancelled, reason, without_tokens
 from spark_batch.spark.session import Session, connect
 
@@ -81,16 +81,17 @@ class Worker:
             thread.join(10.0)
 
     def warm_up(self, document: str = "") -> None:
-        """Load code in the background, so that the next sweep starts sooner."""
+        """Load code in the background, so that the next sweep starts sooner. It may never start, so nothing is compiled."""
 
         def work() -> None:
             """Preload code on the workers and, for a given sweep, on the driver too."""
             with suppress(Exception):  # the sweep will report the same error
-                self.session.warm_up(document)
-                if document:  # the driver tries some runs before it plans the chunks
-                    sweep = load_code(parse_sweep(document))
-                    if not self._jobs:
-                        rehearse(self.session, sweep)
+                sweep = parse_sweep(document) if document else None
+                # The driver needs the code too, because it tries some runs before it plans the chunks.
+                if sweep is None or load_cached_code(sweep):
+                    self.session.warm_up(document)
+                if sweep is not None and not self._jobs:
+                    rehearse(self.session, sweep)
 
         self.session.thread(work, "warm up").start()
 

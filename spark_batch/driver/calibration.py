@@ -2,12 +2,15 @@
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from statistics import fmean
 
+from engine.compiled.permission import NotCompiled, compiling_is
 from engine.sweeps import Plan, Sweep
+from engine.sweeps.run_time import sample_runs
 from spark_batch.executor.play import Player
-from spark_batch.executor.worker_state import load_code
+from spark_batch.executor.worker_state import is_all_compiled, load_cached_code, load_code
 
 CHUNK_S = 6.0
 """Duration of an ordinary chunk: Spark's overhead is small, and little is lost when a worker dies."""
@@ -17,6 +20,8 @@ CALIBRATION_S = 0.2
 LONG_RUN_S = 20.0
 """A first run that takes longer than this is itself slow, because loading code never takes so long."""
 MAX_CHUNK_RUNS = 50_000
+SAMPLE_S = 1.2
+"""The time for which a rough estimate simulates."""
 
 
 @dataclass(frozen=True)
@@ -24,6 +29,8 @@ class Calibration:
     """The durations of the sampled runs, in seconds."""
 
     seconds: tuple[float, ...]
+    is_rough: bool = False
+    """Whether the durations are extrapolated from the beginning of the runs on the interpreted engine."""
 
     @property
     def mean(self) -> float:
@@ -64,6 +71,18 @@ def calibrate(
         if time.perf_counter() - begin > CALIBRATION_S or cancelled():
             break
     return Calibration(tuple(seconds))
+
+
+def foresee(sweep: Sweep) -> Calibration:
+    """Time some runs without compiling: whole runs if the cache has all their code, and otherwise their beginnings.
+
+    The result has no durations if the runs fail.
+    """
+    if load_cached_code(sweep) and is_all_compiled(sweep):
+        with suppress(NotCompiled), compiling_is("refused"):
+            return calibrate(sweep)
+    samples = sample_runs(sweep, SAMPLE_S, time.perf_counter)
+    return Calibration(tuple(x.seconds for x in samples if x.seconds is not None), is_rough=True)
 
 
 def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from engine.compiled.permission import NotCompiled
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.batch import play_one
 from engine.run.run import Run
@@ -44,6 +45,8 @@ class Player:
             return self._play_on_engine(run, read)
         except TimedOut:
             return NO_RESULT | {"error": f"timeout_s: not done within {self.sweep.timeout_s:g} s"}
+        except NotCompiled:  # the caller has refused to compile
+            raise
         except ScenarioError as error:
             return NO_RESULT | {"error": str(error)}
         except Exception as error:  # a bug in one run must not lose the others

@@ -4,6 +4,7 @@ import gc
 from collections.abc import Callable
 from functools import lru_cache
 
+from engine.compiled.permission import NotCompiled, compiling_is
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -53,6 +54,21 @@ def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: No
     for name, run in needed_code(sweep).items():
         load_by_run(sweep, name, run, on_compile)
     return sweep
+
+
+def load_cached_code(sweep: Sweep) -> bool:
+    """Load the sweep's code without compiling. Return False if the sweep would have to compile some code first."""
+    try:
+        with compiling_is("refused"):
+            load_code(sweep)
+    except NotCompiled:
+        return False
+    return True
+
+
+def is_all_compiled(sweep: Sweep) -> bool:
+    """Return whether all runs of the sweep use compiled code that this process has loaded."""
+    return sweep.method != "interpreted" and _loaded.issuperset(needed_code(sweep))
 
 
 def load_in_worker(document: str) -> Sweep:

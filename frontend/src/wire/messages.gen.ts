@@ -3196,7 +3196,7 @@ export interface SweepDots {
 export interface SweepEstimate {
   runs: number;
   points: number;
-  /** estimated duration; null: unknown */
+  /** rough estimate of the duration; null: unknown */
   seconds: number | null;
   disk_mb: number;
   /** how runs will be simulated: compiled, interpreted or routes */

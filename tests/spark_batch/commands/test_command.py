@@ -11,7 +11,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from spark_batch.spark import java
-from tests.spark_batch.support import folder, ringcast, sweep
+from tests.spark_batch.support import BASE, folder, ringcast, sweep
 
 
 @pytest.mark.slow
@@ -23,6 +23,18 @@ def test_a_dry_run_prints_an_estimate_and_writes_no_files(tmp_path: Path) -> Non
     assert "points       8\nruns         48\n" in result.stdout
     assert "topology.mean_degree int64" in result.stdout
     assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["auto", "routes"])
+def test_a_dry_run_with_an_empty_cache_compiles_nothing_and_calls_its_estimate_rough(
+    tmp_path: Path, method: str
+) -> None:
+    base = {**BASE, "events": [event for event in BASE["events"] if event["do"] != "fail-node"]}
+    large = sweep(base=base, method=method, axes=[], compare=None, repetitions=10_000)
+    result = ringcast("sweep", "-", "--dry-run", text=json.dumps(large.plain), RINGCAST_CACHE=str(tmp_path))
+    assert "ms (a rough estimate" in result.stdout, result.stderr
+    assert not list(tmp_path.rglob("*.nbc"))
 
 
 @pytest.mark.slow

@@ -10,6 +10,7 @@ import pytest
 
 from engine.sweeps import Sweep
 from spark_batch.driver import calibration
+from spark_batch.executor.worker_state import load_code
 from tests.spark_batch.support import BASE, sweep
 
 
@@ -50,6 +51,13 @@ def test_estimating_the_run_time_simulates_a_long_run_only_once_or_twice(
 ) -> None:
     assert _tried(monkeypatch, 5.0) == (calibration.Calibration((5.0,)), [0, 0])
     assert _tried(monkeypatch, 60.0) == (calibration.Calibration((60.0,)), [0])
+
+
+@pytest.mark.slow
+def test_a_dry_run_times_whole_runs_if_their_code_is_compiled() -> None:
+    load_code(compiled := sweep(method="compiled", axes=[], compare=None))
+    assert not calibration.foresee(compiled).is_rough
+    assert calibration.foresee(sweep(method="interpreted")).is_rough
 
 
 CODE = """

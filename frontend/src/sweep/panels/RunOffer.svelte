@@ -23,7 +23,8 @@
     const { method, workers, disk_mb, seconds } = estimate
     const disk = `${disk_mb < 1 ? 'under 1' : count(disk_mb)} MB`
     const time = seconds === null ? [] : [`about ${durationText(seconds)}`]
-    const extra = `Starting Spark${method === 'compiled' ? ' and compiling' : ''} can add a minute or more.`
+    const delays = method === 'compiled' ? 'Starting Spark and compiling' : 'Starting Spark'
+    const extra = `${seconds === null ? '' : 'The estimate is rough. '}${delays} can add a minute or more.`
     return `${[size, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')}. ${extra}`
   })
   const hasUnfitNetwork = $derived(
