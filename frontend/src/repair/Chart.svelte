@@ -7,7 +7,7 @@
   import Backdrop from './Backdrop.svelte'
   import { episodeOf } from './episode'
   import { leaseTimers } from './leases'
-  import { deliveriesOf } from './misses'
+  import { deliveriesOf, originOf } from './misses'
   import { earlierNote, stretchesOf } from './notes'
   import { barsOf, barText } from './publicationBars'
   import Publications from './Publications.svelte'
@@ -30,19 +30,25 @@
   let plotWidth = $state(0)
   const hasPhrases = $derived(width >= WITH_PHRASES)
 
+  /** Compared charts all begin at the fault, although a later subscription is an episode of its own in a run that has healed. */
+  const episodeIn = (one: Run): ReturnType<typeof episodeOf> =>
+    among.length > 1
+      ? { from_s: originOf(one), steps: one.state?.recovery.steps ?? null }
+      : episodeOf(one.state?.recovery)
+
   function extentOf(one: Run): Extent {
-    const episode = episodeOf(one.state?.recovery)
+    const episode = episodeIn(one)
     const missed_s = one.protocol?.wholly_judged ? undefined : deliveriesOf(one, episode.from_s).lastMissed?.t
     return { ...episode, now_s: one.state?.t ?? 0, missed_s }
   }
 
-  const { from_s, steps } = $derived(episodeOf(of.state?.recovery))
+  const { from_s, steps } = $derived(episodeIn(of))
   const now_s = $derived(of.state?.t ?? 0)
   const span_s = $derived(spanOf(among.map(extentOf)))
   const at = (t: number): number => (t - from_s) / span_s
-  const isChange = $derived(of.state?.recovery.reading?.kind === 'subscription')
+  const isChange = $derived(among.length === 1 && of.state?.recovery.reading?.kind === 'subscription')
   const origin = $derived(isChange ? 'change' : from_s > 0 ? 'fault' : 'start')
-  const leaving = $derived(isChange && among.length === 1 ? of.routes?.unsubscription : null)
+  const leaving = $derived(isChange ? of.routes?.unsubscription : null)
   const rows = $derived(steps ? rowsOf(steps, of.layerSteps, leaving?.nodes.length === 1) : [])
   const left = $derived.by(() => {
     const [name, other] = leaving?.nodes.map((v) => of.world.names[v]) ?? []
