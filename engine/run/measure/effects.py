@@ -1,7 +1,8 @@
 """Tells whether a command has had an effect. A command without effect begins no recovery.
 
 A command has no effect if it acts only on failed nodes or their links, if it leaves the nodes, working links, losses,
-movement and the positions that the protocol reads as they were, or if it finds no message to reschedule or corrupt.
+movement and the positions that the protocol reads as they were, or if it finds no subscription to end, or no message to
+reschedule or corrupt.
 `corrupt`, `inject` and `set-timer` on a working node, and changes of a link trace between working nodes, always count as
 faults. Loss rates are compared to six decimal places, because no run could tell a smaller change from chance.
 If errors of the top layer begin when no effect is pending any more, for example under a lasting loss, and a
@@ -24,6 +25,7 @@ from engine.commands.request import Request
 from engine.commands.reschedule import Reschedule
 from engine.commands.set_timer import SetTimer
 from engine.commands.storm import Storm
+from engine.commands.subscribe import Unsubscribe
 from engine.commands.world import Pair, directions
 from engine.run.environment.inputs import knows_places
 from engine.run.simulation.simulation import Simulation
@@ -81,6 +83,10 @@ def _state(command: Command, targets: Collection[Target], simulation: Simulation
             v = network.index(command.node)
             position = network.position(v) if knows_places(simulation.spec) else None
             return position, network.home[v], set(network.out_of_range), _judged_links(simulation, v)
+        case Unsubscribe():
+            return network.index(command.node) in simulation.topics.subscribers.get(
+                command.number(simulation), ()
+            )
         case Halt() | Go():
             return simulation.movement is not None and simulation.movement.stands
         case Reschedule():

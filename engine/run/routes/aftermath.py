@@ -152,6 +152,8 @@ class UnsubscriptionWatch(RuleWatch[None]):
     def _request(self, _: int, v: int, __: int, m: Any, call: Callable[[], range]) -> None:
         sim, simulation, counts = self.sim, self.simulation, list(self.sim.counts)
         consequences, history = call(), None
+        if self.run.applied[-1] in self.run.without_effect:
+            return
         if self._layer is not None and (self.aftermath is None or sim.now - self.aftermath.t >= CLOSE_S):
             roots, positions = list(roots_of(simulation)), views.positions(simulation)
             history = History(v, m[0], roots, positions, WasteLog(sim.now, m[0]), sim.now)

@@ -154,6 +154,9 @@ class _Tables:
         if judge is None or judge.entry is None or not (entries := self.entries(departure.channel)):
             return
         leaving["wrong_entries"] = sum(entry["is_wrong"] for entry in entries)
+        if self.is_lowest_wrong:
+            others = (c for c in range(len(self._run.channels)) if c != departure.channel)
+            leaving["wrong_elsewhere"] = sum(x["is_wrong"] for c in others for x in self.entries(c))
         if self.is_ring_correct and len(departure.nodes) == 1:
             [v], history = departure.nodes, aftermath.history if aftermath else None
             leaving["old"] = unsubscriptions.old_entries(

@@ -255,6 +255,9 @@ class Unsubscription(TypedDict):
         str, Field(description="a sentence about what the node does, which begins with `It`; or empty")
     ]
     wrong_entries: Annotated[int | None, Field(description="for this channel; null: there is no ring")]
+    wrong_elsewhere: Annotated[
+        int, Field(description="the wrong entries for other channels, on a correct ring")
+    ]
     old: Annotated[
         OldEntries | None,
         Field(description="null: there is no ring, a lower layer is wrong, or several nodes have left"),

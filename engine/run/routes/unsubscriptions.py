@@ -1,10 +1,9 @@
 """Finds the latest unsubscription among a run's commands, and describes the entries that still point at its node."""
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from engine.commands.command import Command
-from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.commands.subscribe import Unsubscribe
 from engine.core.declare import NONE
 from engine.run.routes.aftermath import Aftermath, History
 from engine.run.routes.entries import Owners
@@ -31,39 +30,20 @@ class Departure(NamedTuple):
 
 def latest_departure(run: Run) -> Departure | None:
     """Return the latest change of the run if it has ended a subscription, or else None."""
-    commands, simulation = run.disturbances(), run.simulation
+    commands, simulation = run.disturbances(only_effective=True), run.simulation
     if not commands or not isinstance(last := commands[-1], Unsubscribe):
         return None
     first = len(commands) - 1
     while first and _precedes(run, commands[first - 1], commands[first], last):
         first -= 1
-    channel, subscribed = last.number(simulation), _subscribed_before(commands, first, last)
-    names = [one.node for one in commands[first:] if isinstance(one, Unsubscribe) and one.node in subscribed]
-    # A failed node ignores the request, and so still subscribes.
-    remaining = simulation.topics.subscribers.get(channel, ())
-    nodes = [v for v in map(run.network.index, dict.fromkeys(names)) if v not in remaining]
-    if not nodes or names.count(last.node) != 1 or nodes[-1] != run.network.index(last.node):
-        return None
-    return Departure(last.t, nodes, channel, last.topic)
+    nodes = [run.network.index(one.node) for one in commands[first:] if isinstance(one, Unsubscribe)]
+    return Departure(last.t, nodes, last.number(simulation), last.topic)
 
 
 def _precedes(run: Run, one: Command, following: Command, last: Unsubscribe) -> bool:
     """Whether a command is an unsubscription like `last`, after which the routes were wrong until `following`."""
     since_s = max(run.recoveries.last.t, following.t - run.scaled_time(TOGETHER_S))
     return isinstance(one, Unsubscribe) and one.subject == last.subject and one.t >= since_s
-
-
-def _subscribed_before(commands: Sequence[Command], end: int, last: Unsubscribe) -> set[str]:
-    """Return those nodes of the commands from `end` on that had asked for the subject of `last` before."""
-    unknown, subscribed = {one.node for one in commands[end:] if isinstance(one, Unsubscribe)}, set[str]()
-    for k in range(end - 1, -1, -1):
-        one = commands[k]
-        if isinstance(one, Subscribe | Unsubscribe) and one.node in unknown and one.subject == last.subject:
-            unknown.remove(one.node)
-            subscribed |= {one.node} if isinstance(one, Subscribe) else set()
-            if not unknown:
-                break
-    return subscribed
 
 
 def described(run: Run, departure: Departure, aftermath: Aftermath | None) -> Unsubscription:
@@ -79,6 +59,7 @@ def described(run: Run, departure: Departure, aftermath: Aftermath | None) -> Un
         "is_silent": False if sent else None if leaving is None or is_contradicted else leaving.is_silent,
         "leaving_text": "" if leaving is None or is_contradicted else leaving.text,
         "wrong_entries": None,
+        "wrong_elsewhere": 0,
         "old": None,
     }
 

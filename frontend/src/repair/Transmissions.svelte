@@ -24,11 +24,16 @@
 <div role="cell" class="plot" data-testid="transmissions">
   {#each hasRoom ? numbers : [] as { key, x, text, wasted } (key)}
     <span class={['number', wasted && 'wasted']} style:left="{x}px">
-      {text}<span class="aloud">, of which {wasted} served nobody.</span>
+      {text}<span class="aloud">, of which {wasted} followed an old entry and served nobody.</span>
     </span>
   {/each}
 </div>
-<div role="cell" class="total" data-testid="wasted">
+<div
+  role="cell"
+  class="total"
+  data-testid="wasted"
+  title="Counts only transmissions that followed an old entry."
+>
   {#if old.wasted}<b class="wasted">{count(old.wasted)}</b> {isBrief ? 'in vain' : 'served nobody'}{/if}
 </div>
 

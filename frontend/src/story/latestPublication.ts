@@ -104,6 +104,7 @@ export function publicationPlace(
   const counts = deliveries.lastMissed
     ? deliveries.total.missed + deliveries.later > missed || !isWrong(facts)
     : !waste && deliveries.publications.length > 1
+  const isChange = facts.summary.stopwatch.kind === 'subscription'
   const away = countOf(p, UNREACHABLE)
   const text = joined(
     isOld && `It was published before ${event.moment ?? 'the fault'}.`,
@@ -111,7 +112,11 @@ export function publicationPlace(
     waste ||
       (isDespite && expected > 0 && arrived === expected && 'It arrived although nodes are still wrong.'),
     away > 0 && `${plural(away, 'subscriber was', 'subscribers were')} out of reach.`,
-    counts && missesText(deliveries, from_s, false, event.moment),
+    // A change of subscriptions has no record of the publications that were in flight.
+    counts &&
+      (isChange && !deliveries.lastMissed && deliveries.total.expected
+        ? `No publication made since ${event.moment ?? 'the change'} has been missed.`
+        : missesText(deliveries, from_s, false, event.moment)),
     // The count begins at the latest fault of a storm, so it would understate the damage.
     counts &&
       event.isEarlier === true &&

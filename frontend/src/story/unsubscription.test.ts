@@ -32,6 +32,7 @@ const SILENT: Leaving = {
   is_silent: true,
   leaving_text: 'It stopped its renewals.',
   wrong_entries: 14,
+  wrong_elsewhere: 0,
   old: null,
   leases: { stale_text: 'Nodes use stale entries.' } as LeaseRules,
 }
@@ -101,6 +102,7 @@ const STEPS = {
   }),
   'one of two channels': after({}, {}, [], TWO),
   'one of two channels, all replaced': after(GONE, {}, [], TWO),
+  'only another channel is wrong': after(GONE, { wrong_elsewhere: 11 }, [], TWO),
   'only other entries are wrong': after({ ...GONE, other_wrong: 3 }),
   'during the start-up': tell(
     at(65, readingAfter(null, null), { ...EARLY, leaving: { ...SILENT, old: FRESH }, steps: { current: 3 } }),

@@ -64,7 +64,7 @@ function replacedText(scene: Scene, { nextIds }: Leaving, { positions, replaced 
   const { count: k, expired, empty } = replaced
   if (positions.length) return `${plural(k, 'other')} no longer point${k > 1 ? '' : 's'} at it.`
   const all = `${share(k, k, 'entry', 'entries')} ${expired === k ? 'expired' : 'changed'}`
-  if (empty) return `${all}, and ${count(empty)} ${are(empty)} empty now.`
+  if (empty) return `${all}, and ${empty < k ? `${count(empty)} ` : ''}${are(empty)} empty now.`
   // A wrong entry may point at a position that no subscriber has.
   const isOne = nextIds.length === 1 && !replaced.wrong
   return isOne ? `${all}, and now point${k > 1 ? '' : 's'} at ${nodeOf(scene, nextIds[0])}.` : `${all}.`
@@ -92,28 +92,32 @@ export function withOldEntries(scene: Scene, step: Status): Status {
   const { leaving } = scene
   if (!leaving || isOver(scene, leaving)) return step
   if (!scene.hasChart) return { ...step, text: joined(asideText(scene, leaving), step.text) }
-  const { old, ids } = leaving
+  const { old, ids, wrong_elsewhere: far } = leaving
+  const elsewhere = far > 0 && `${entries(far)} for other channels ${are(far)} wrong.`
   const wrong = old ? old.other_wrong : leaving.wrong_entries
   const [sent, channel] = [sentText(scene, leaving), channelText('for', leaving.channel, scene.topics)]
   // Without the history of the entries, as on a renumbered ring, a wrong entry may hold a former position of the node.
   if (!old || (!old.positions.length && old.other_wrong && !old.replaced))
     return {
       ...step,
-      text: joined(step.text, !!wrong && `${entries(wrong)}${channel} ${are(wrong)} wrong.`, sent),
+      text: joined(step.text, !!wrong && `${entries(wrong)}${channel} ${are(wrong)} wrong.`, elsewhere, sent),
     }
   const [k, others, node] = [old.positions.length, old.other_wrong, nodeOf(scene, ids[0]) + channel]
   const lead = k
     ? `${plural(k, 'position')} still point${k > 1 ? '' : 's'} at ${node}${rangesText(old.positions)}`
     : `No position points at ${node}${old.replaced?.count ? ' any more' : ''}`
   const text = joined(
+    // Without an old entry, only these errors explain why the network is not up to date.
+    !k && elsewhere,
     sent,
     agesText(old),
     replacedText(scene, leaving, old),
     others > 0 &&
       `${plural(others, `${k ? 'other ' : ''}entry`, `${k ? 'other ' : ''}entries`)} ${are(others)} wrong.`,
+    k > 0 && elsewhere,
     doubtOf(scene).text,
   )
-  return { ...step, glyph: k || others ? 'wrong' : step.glyph, lead, text }
+  return { ...step, glyph: k || others || far ? 'wrong' : step.glyph, lead, text }
 }
 
 /** Says which transmissions of a completed publication served nobody, or returns '' if that is not known. */

@@ -3518,6 +3518,8 @@ export interface Unsubscription {
   leaving_text: string;
   /** for this channel; null: there is no ring */
   wrong_entries: number | null;
+  /** the wrong entries for other channels, on a correct ring */
+  wrong_elsewhere: number;
   /** null: there is no ring, a lower layer is wrong, or several nodes have left */
   old: OldEntries | null;
 }

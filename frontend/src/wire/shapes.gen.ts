@@ -556,7 +556,7 @@ export const SHAPES = {
 
   Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "lead_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
 
-  Unsubscription: {"t": "number", "channel": "string", "nodes": {"list": "number"}, "sent": {"any": [{"list": "SentMessages"}, "null"]}, "is_silent": {"any": ["boolean", "null"]}, "leaving_text": "string", "wrong_entries": {"any": ["number", "null"]}, "old": {"any": ["OldEntries", "null"]}},
+  Unsubscription: {"t": "number", "channel": "string", "nodes": {"list": "number"}, "sent": {"any": [{"list": "SentMessages"}, "null"]}, "is_silent": {"any": ["boolean", "null"]}, "leaving_text": "string", "wrong_entries": {"any": ["number", "null"]}, "wrong_elsewhere": "number", "old": {"any": ["OldEntries", "null"]}},
 
   Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
 

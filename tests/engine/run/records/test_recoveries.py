@@ -192,6 +192,7 @@ def test_all_views_give_the_healing_time_that_the_samples_show(engine, t):
 IDLE = [
     {"do": "subscribe", "node": "2", "channel": "c"},
     {"do": "unsubscribe", "node": "2", "channel": "c"},
+    {"do": "unsubscribe", "node": "1", "channel": "unused"},
     {"do": "publish", "node": "2", "channel": "c"},
     {"do": "leave", "node": "2"},
     {"do": "fail-node", "node": "2"},

@@ -67,7 +67,6 @@ def test_the_positions_5_to_9_point_at_n10_until_they_expire_and_then_watching_e
     [
         ([request(30, "unsubscribe", "a")], None),
         ([request(30, "unsubscribe", "n10", "other")], None),
-        ([LEAVE, request(31, "unsubscribe", "n10")], None),
         ([{"t": 29, "do": "fail-node", "node": "n10"}, LEAVE], None),
         ([LEAVE, request(31, "subscribe", "a")], None),
         ([LEAVE, {"t": 31, "do": "fail-node", "node": "n13"}], None),
@@ -82,6 +81,24 @@ def test_only_the_end_of_a_subscription_is_described_and_only_until_the_next_cha
     assert (leaving and [run.network.ids[v] for v in leaving["nodes"]]) == nodes
     if leaving is not None:
         assert (leaving["old"] is None) == found.ring["is_repair"] == (len(nodes) > 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("node", ["n10", "a"])
+def test_a_later_unsubscription_without_a_subscription_changes_nothing(node):
+    idle, plain = fig_4(LEAVE, request(31, "unsubscribe", node)), fig_4(LEAVE)
+    assert described(idle, 32).unsubscription == described(plain, 32).unsubscription
+    assert idle.recoveries.last == plain.recoveries.last
+
+
+def test_the_wrong_entries_of_an_earlier_unsubscription_on_another_channel_are_counted():
+    earlier = request(20, "subscribe", "n5", "b"), request(29, "unsubscribe", "n5", "b")
+    run = fig_4(*earlier, LEAVE)
+    facts = RouteFacts(run)
+    run.advance(31)
+    # Channel b has no subscriber left, so each entry that is not empty is wrong.
+    left = sum(entry["next"] >= 0 for entry in facts.described("b").ring["entries"])
+    assert facts.described().unsubscription["wrong_elsewhere"] == left > 0
 
 
 JOIN = {"t": 30.1, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["n5"]}
