@@ -1,7 +1,8 @@
 """Estimates the memory that a run needs before allocating it, and counts the values that the nodes store."""
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from operator import countOf
 from typing import Any, NamedTuple
 
 from engine.commands.command import Command
@@ -130,14 +131,12 @@ def _values_in_tables(declared: Sequence[Field], state: Any, env: Env, nodes: Se
         key_column = getattr(state, table[0].name)
         for v in nodes:
             power_on_value = table[0].kind.initial(env, v)
-            total += len(table) * (sum(x != power_on_value for x in _entries(key_column[v])) if axes else 1)
+            total += len(table) * (_count_others(key_column[v], power_on_value, len(axes)) if axes else 1)
     return total
 
 
-def _entries(row: Any) -> Iterator[Any]:
-    """Yield the numbers in a nested row."""
-    for x in row:
-        if isinstance(x, int | float):
-            yield x
-        else:
-            yield from _entries(x)
+def _count_others(row: Any, value: float, depth: int) -> int:
+    """Count the numbers that differ from `value` in a row that is nested `depth` deep."""
+    if depth > 1:
+        return sum(_count_others(inner, value, depth - 1) for inner in row)
+    return len(row) - countOf(row, value)

@@ -7,7 +7,7 @@ from typing import Any
 
 from engine.compiled.permission import NotCompiled
 from engine.core.errors import OutsideSubset, ScenarioError
-from engine.run.batch import play_one
+from engine.run.batch import play_one, results
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep
@@ -61,10 +61,9 @@ class Player:
             if self._clock() > deadline:
                 raise TimedOut
 
-        base, metrics = self.sweep.base, self.sweep.metrics
-        play = partial(
-            play_one, base, fields, judged=need_judges(metrics), pause=check_time, metrics=metrics, _read=read
-        )
+        base, judged = self.sweep.base, need_judges(self.sweep.metrics)
+        read = read or partial(results, metrics=self._rows.columns, only=True)
+        play = partial(play_one, base, fields, judged=judged, pause=check_time, _read=read)
         try:
             return play(engine)
         except OutsideSubset:

@@ -18,6 +18,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from copy import deepcopy
+from functools import cached_property
 from typing import Any
 from weakref import WeakKeyDictionary
 
@@ -29,7 +31,7 @@ from engine.core.warning_text import titled
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.wording import plural
 from engine.registry import is_built_in
-from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending
+from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending, with_copies
 from engine.run.measure.held import HeldPublications
 from engine.run.measure.report_types import ReportedCounts, ReportedStates
 from engine.run.measure.window import after_warmup
@@ -78,7 +80,9 @@ class Books:
         self._end_s, self._warmup_s = run.now, run.scenario.warmup_s
         # Note what is in transit now, and then simulate a copy of the run to learn the outcome.
         self.unfinished = {
-            p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
+            p.number
+            for p in with_copies(run, run.publications)
+            if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         continued, self._stopped, self._held = _continued(run, most_events)
         # Count the requests that failed nodes have ignored since the warm-up.
@@ -95,7 +99,9 @@ class Books:
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
             self.unfinished.update(p.number for p in late)
         self._pending = {
-            p.number: pending_states for p in self.publications if (pending_states := pending(continued, p))
+            p.number: pending_states
+            for p in with_copies(continued, self.publications)
+            if (pending_states := pending(continued, p))
         }
         self._idle_advice = idle_advice(continued.simulation) if self._pending else ""
         # Overflows of tables that happened only in the continuation get a warning of their own.
@@ -114,17 +120,38 @@ class Books:
         covers the others. `unfinished` counts the publications that were in transit at the end of the run, and `after_end`
         the expected deliveries that took place later.
         """
-        chosen = self._chosen(publications)
-        expected, out_of_reach, after_end = Counter[DeliveryState](), Counter[DeliveryState](), 0
+        return deepcopy(self._totals(publications)[1])
+
+    def _totals(self, publications: Sequence[Publication] | None) -> tuple[dict[str, int], ReportedCounts]:
+        """Return the `tally` and the `counts` of these publications. Those of `measured` are computed only once."""
+        if publications is None or publications is self.measured:
+            return self._measured_totals
+        return self._count([self.publications[p.number - 1] for p in publications])
+
+    @cached_property
+    def _measured_totals(self) -> tuple[dict[str, int], ReportedCounts]:
+        return self._count(self.measured)
+
+    def _count(self, chosen: Sequence[Publication]) -> tuple[dict[str, int], ReportedCounts]:
+        """Compute `_totals` for publications in their continued versions."""
+        totals = tally(chosen)
+        expected = Counter({DeliveryState.ARRIVED: totals["delivered"]})
+        out_of_reach = Counter({DeliveryState.ARRIVED: totals["received"] - totals["delivered"]})
         for p in chosen:
-            for state_counts, subscribers in ((expected, p.expected), (out_of_reach, p.out_of_reach)):
-                arrived = len(subscribers.intersection(p.delivered))
-                waiting = [state for v, state in self._pending.get(p.number, {}).items() if v in subscribers]
-                state_counts.update(waiting)
-                state_counts[DeliveryState.ARRIVED] += arrived
-                state_counts[DeliveryState.MISSED] += len(subscribers) - arrived - len(waiting)
-            after_end += sum(t > self._end_s and v in p.expected for v, (t, _) in p.delivered.items())
-        return {
+            if p.number in self._pending:
+                for v, state in self._pending[p.number].items():
+                    (expected if v in p.expected else out_of_reach)[state] += 1
+        # A pair that has neither arrived nor is pending has been missed.
+        expected[DeliveryState.MISSED] = totals["expected"] - expected.total()
+        out_of_reach[DeliveryState.MISSED] = totals["subscribed"] - totals["expected"] - out_of_reach.total()
+        end_s = self._end_s
+        after_end = sum(
+            t > end_s and v in p.expected
+            for p in chosen
+            if p.last > end_s
+            for v, (t, _) in p.delivered.items()
+        )
+        return totals, {
             "publications": len(chosen),
             "unfinished": sum(p.number in self.unfinished for p in chosen),
             "expected": expected.total(),
@@ -153,14 +180,14 @@ class Books:
 
         They cover these publications, or by default all publications after the warm-up. An unknown total is None.
         """
-        counts = self.counts(publications)
+        totals, counts = self._totals(publications)
         unknown = dict.fromkeys(("hops", "transmissions") if self.untraced else ())
         pairs = counts["out_of_reach"]["pairs"]
-        return {**tally(self._chosen(publications)), **counts, "out_of_reach": pairs, **unknown}
+        return {**totals, **counts, "out_of_reach": pairs, **unknown}
 
     def warnings(self) -> list[RunWarning]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
-        counts, messages = self.counts(), WarningKind.WARMUP.of(*self._warmup_warnings())
+        counts, messages = self._measured_totals[1], WarningKind.WARMUP.of(*self._warmup_warnings())
         messages += WarningKind.UNKNOWN_METRIC.of(*map(unknown_warning, self._unknown))
         messages += self._later_overflows
         expected, left_out = counts["expected"], counts["out_of_reach"]
@@ -211,12 +238,6 @@ class Books:
             ]
         return []
 
-    def _chosen(self, publications: Sequence[Publication] | None) -> Sequence[Publication]:
-        """Return the continued versions of these publications, or `measured` for None."""
-        if publications is None:
-            return self.measured
-        return [self.publications[p.number - 1] for p in publications]
-
 
 def _by_name(states: Counter[DeliveryState]) -> ReportedStates:
     """Return the counts of delivery states under their field names in the report."""
@@ -230,7 +251,7 @@ def _by_name(states: Counter[DeliveryState]) -> ReportedStates:
 
 def _any_travels(run: RunState, count: int, skip: int = 0) -> bool:
     """Return whether any of the first `count` publications, without the first `skip`, is still in transit."""
-    return any(is_travelling(run, p) for p in reversed(run.publications[skip:count]))
+    return any(is_travelling(run, p) for p in reversed(with_copies(run, run.publications[skip:count])))
 
 
 def may_change(run: RunState, count: int, skip: int = 0) -> bool:

@@ -152,6 +152,14 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
     return visible_copies
 
 
+def with_copies(run: RunState, publications: Sequence[Publication]) -> Sequence[Publication]:
+    """Return those of the publications of which a copy may be left. All other publications are final."""
+    if not publications or _may_hide_copies(run):
+        return publications
+    copies = run.copies
+    return [p for p in publications if p.number in copies]
+
+
 def _may_hide_copies(run: RunState) -> bool:
     """Return whether the protocol is a plug-in that declares no `queue` or `store`, and so may hold copies unseen."""
     spec = run.protocol
