@@ -55,6 +55,8 @@ class Pool:
             larger[: len(as_bytes)] = as_bytes
             self.records = larger.view(self.records.dtype)
         self.index[[LENGTH, RECORD_ROOM, sparse.NEARLY_FULL]] = len(self.index), len(self.records), 0
+        # Every call of compiled code needs these addresses, and `ctypes` is slow.
+        self.addresses = self.records.ctypes.data, self.index.ctypes.data
 
     def restore(self, index: bytes) -> None:
         """Restore the index from the saved bytes of its used part. The caller fills the records."""
@@ -108,6 +110,7 @@ class Pooled(Flat):
 
     def __init__(self, pool: Pool, name: str) -> None:
         self.pool, self.name, self.offsets = pool, name, ()
+        self._first_byte: int = pool.records.dtype.fields[name][1]
         self._numba_type_ = SparseTable(from_dtype(self.data.dtype), pool.records.itemsize)
 
     @property
@@ -118,7 +121,9 @@ class Pooled(Flat):
     @property
     def addresses(self) -> tuple[int, ...]:  # type: ignore[override]
         """The addresses and sizes from which compiled code builds its `SparseTable`."""
-        return self.data.ctypes.data, self.pool.n, self.pool.index.ctypes.data, self.pool.width
+        pool = self.pool
+        records, index = pool.addresses
+        return records + self._first_byte, pool.n, index, pool.width
 
     def __len__(self) -> int:
         return self.pool.n

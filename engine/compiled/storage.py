@@ -7,6 +7,8 @@ Integers take as many bits as their domain needs; times are doubles. Corruption 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
+from itertools import accumulate, chain
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -28,6 +30,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
     Slot,
+    fields,
     written_by_fault,
 )
 from engine.core.errors import ProtocolBug
@@ -53,7 +56,7 @@ class Links(NamedTuple):
         """Build the arrays from each node's neighbours, which must be mutual. A slot for the node itself is its reverse."""
         degree = np.array([len(row) for row in peers], np.int64)
         offset = ends(degree)
-        near = np.fromiter((w for row in peers for w in row), np.int32, int(offset[-1]))
+        near = np.fromiter(chain.from_iterable(peers), np.int32, int(offset[-1]))
         # Slots sorted by (neighbour, node) are the reverse slots in order of (node, neighbour).
         node, back = np.repeat(np.arange(len(degree)), degree), np.empty(len(near), np.int64)
         order = np.argsort(near.astype(np.int64) * len(degree) + node, kind="stable")
@@ -63,15 +66,17 @@ class Links(NamedTuple):
     @property
     def degree(self) -> Ints:
         """The number of neighbours of each node."""
-        return np.diff(self.offset).astype(np.int64)
+        return (self.offset[1:] - self.offset[:-1]).astype(np.int64)
 
 
 def ends(sizes: Ints) -> Offsets:
     """Return the offsets at which rows of these sizes begin, and the end of the last row. They have 32 bits, for speed."""
-    last = np.cumsum(sizes, dtype=np.int64)
+    last = sizes.cumsum(dtype=np.int64)
     if last.size and last[-1] > MOST:
         raise ProtocolBug(f"{last[-1]:,} entries of one field: more than {MOST:,}")
-    return np.concatenate((np.zeros(1, np.int32), last.astype(np.int32)))
+    offsets = np.zeros(len(last) + 1, np.int32)
+    offsets[1:] = last
+    return offsets
 
 
 def _width(axis: str, links: Links, env: Env, par: Any) -> Ints:
@@ -96,7 +101,7 @@ def shape(axes: tuple[str, ...], needs: str, links: Links, env: Env, par: Any) -
     """
     if not axes:
         return ()
-    if not Kind(needs=needs).is_needed(env, par):
+    if needs and not Kind(needs=needs).is_needed(env, par):
         return (np.zeros(env.n + 1, np.int32), np.zeros(1, np.int32))[: len(axes)]
     outer = _width(axes[0], links, env, par)
     if len(axes) == 1:
@@ -109,7 +114,7 @@ def shape(axes: tuple[str, ...], needs: str, links: Links, env: Env, par: Any) -
     return (ends(outer), ends(inner))
 
 
-def entry(kind: Kind, env: Env) -> Any:
+def entry(kind: Kind, *, is_large: bool) -> Any:
     """Return the smallest numpy type that holds the declared domain of a variable.
 
     Domains that grow with the network have only two sizes, so all networks of up to LARGE nodes share one machine code.
@@ -118,13 +123,13 @@ def entry(kind: Kind, env: Env) -> Any:
         return np.float64
     # The upper bound `hi` is either a number or the name of a size, such as the number of nodes or of pairs of nodes.
     if kind.hi in ("n", "node", "ring", "channel"):
-        return np.int16 if env.n <= LARGE else np.int32
+        return np.int32 if is_large else np.int16
     if kind.hi == "pairs":
-        return np.int32 if env.n <= LARGE else np.int64
+        return np.int64 if is_large else np.int32
     if isinstance(kind.hi, str) or (isinstance(kind, Input) and kind.hi == 1):
         return np.int64
     if isinstance(kind, Slot):
-        return np.int16 if env.n <= LARGE else np.int32
+        return np.int32 if is_large else np.int16
     # Each limit is a quarter of the type's positive range, which leaves room for values beyond the declared domain.
     magnitude = max(-kind.lo, kind.hi)
     return next(
@@ -159,11 +164,6 @@ class Column:
     def data(self) -> NDArray[Any]:
         """The field's entries for all nodes, in one flat array."""
         return self._table.data
-
-    @property
-    def longest(self) -> int:
-        """The number of entries of its longest row."""
-        return int(np.diff(self.offsets[-1]).max(initial=0)) if self.offsets else 0
 
     def table(self) -> Flat:
         """The field as handlers index it."""
@@ -211,10 +211,6 @@ class SparseColumn(Column):
         """The pool that it shares with the other sparse fields over its axis."""
         return self._table.pool
 
-    @property
-    def longest(self) -> int:
-        return self.pool.width
-
     def entries(self, nodes: Ints) -> tuple[Ints, Ints]:
         """Return the record numbers of all entries of these nodes, and each node's count. Missing records are created."""
         sizes, _, records = self.pool.stored(nodes)
@@ -255,27 +251,45 @@ def _flat(column: Any, depth: int) -> Any:
     return column if depth == 0 else (x for row in column for x in _flat(row, depth - 1))
 
 
+class _Group(NamedTuple):
+    """Fields of the same shape, each with the key of its layer. Field i is the member `fi` of a `record`."""
+
+    members: list[tuple[str, Field]]
+    record: np.dtype[Any]
+    is_sparse: bool
+
+
+@lru_cache(maxsize=256)
+def _groups(shapes: tuple[tuple[str, type], ...], *, sparse: bool, is_large: bool) -> list[_Group]:
+    """Group the fields of these (layer key, named tuple class) by their shape."""
+    found: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
+    for key, declared in shapes:
+        for field in fields(declared):
+            own_group = (key, field.name) if len(field.axes) == 2 else None  # read field by field
+            group = sparse and field.is_sparse, field.axes, field.kind.needs, own_group
+            found.setdefault(group, []).append((key, field))
+    return [
+        _Group(members, _record([entry(field.kind, is_large=is_large) for _, field in members]), is_sparse)
+        for (is_sparse, *_), members in found.items()
+    ]
+
+
 def make(
-    declared: Sequence[tuple[str, Field]], env: Env, links: Links, par: Any, *, sparse: bool = True
+    shapes: Mapping[str, type], env: Env, links: Links, par: Any, *, sparse: bool = True
 ) -> list[Column]:
-    """Create a column with initial values for each (layer key, field). Without `sparse`, all entries are stored.
+    """Create a column with initial values for each field of the named tuple classes in `shapes`, which are by layer key.
 
     Fields of the same shape are interleaved in one array of records, so that a rule finds them in the same cache line.
+    Without `sparse`, all entries are stored.
     """
-    groups: dict[tuple[Any, ...], list[tuple[str, Field]]] = {}
-    for key, field in declared:
-        own_group = (key, field.name) if len(field.axes) == 2 else None  # read field by field
-        groups.setdefault((field.axes, field.kind.needs, sparse and field.is_sparse, own_group), []).append(
-            (key, field)
-        )
     created: dict[tuple[str, str], Column] = {}
     # Equal offsets are stored once, because rules read them often.
     shared_offsets = {links.offset.tobytes(): links.offset}
-    for (axes, needs, is_sparse, _), members in groups.items():
-        types = [entry(field.kind, env) for _, field in members]
+    for members, record, is_sparse in _groups(tuple(shapes.items()), sparse=sparse, is_large=env.n > LARGE):
+        axes, needs = members[0][1].axes, members[0][1].kind.needs
         # The sparse fields of a group share a pool, whose first record holds their initial values.
         if is_sparse:
-            blank = _records(types, 1)
+            blank = _records(record, 1)
             for i, (_, field) in enumerate(members):
                 blank[f"f{i}"] = field.kind.initial(env, 0)
             pool = Pool(env.n, int(_width(axes[0], links, env, par).max(initial=0)), blank)
@@ -285,7 +299,9 @@ def make(
         offsets = tuple(
             shared_offsets.setdefault(x.tobytes(), x) for x in shape(axes, needs, links, env, par)
         )
-        records = _records(types, int(offsets[-1][-1]) if offsets else env.n)
+        records = _records(record, int(offsets[-1][-1]) if offsets else env.n)
+        # The number of axes, from zero to two, selects the class of the table.
+        table = (Flat, Ragged, Ragged3)[len(offsets)]
         for i, (key, field) in enumerate(members):
             data = records[f"f{i}"]
             # Such a field starts with the number of its own node.
@@ -293,11 +309,15 @@ def make(
                 data[:] = owners(offsets) if offsets else np.arange(env.n)
             else:
                 data[:] = field.kind.initial(env, 0)
-            # The number of axes, from zero to two, selects the class of the table.
-            created[key, field.name] = Column(
-                key, field, (Flat, Ragged, Ragged3)[len(offsets)](data, *offsets)
-            )
-    return [created[key, field.name] for key, field in declared]
+            created[key, field.name] = Column(key, field, table(data, *offsets))
+    return [created[key, field.name] for key, declared in shapes.items() for field in fields(declared)]
+
+
+def longest_rows(held: list[Column]) -> tuple[int, int]:
+    """Return the number of entries in the longest row of all these fields, and of the fields that are not sparse."""
+    distinct_offsets = {id(c.offsets[-1]): c.offsets[-1] for c in held if c.offsets}
+    dense = max((int((x[1:] - x[:-1]).max(initial=0)) for x in distinct_offsets.values()), default=0)
+    return max([dense, *(c.pool.width for c in held if isinstance(c, SparseColumn))]), dense
 
 
 def make_room(held: list[Column]) -> None:
@@ -306,8 +326,8 @@ def make_room(held: list[Column]) -> None:
         pool.make_room()
 
 
-def _records(types: list[Any], count: int) -> NDArray[Any]:
-    """Allocate `count` zeroed records with fields f0, f1, … of these types. A small record never spans two cache lines.
+def _record(types: list[Any]) -> np.dtype[Any]:
+    """Return the type of a record with fields f0, f1, … of these types. A small record never spans two cache lines.
 
     So a handler reads as few cache lines as possible for a slot. In large networks that determines its speed.
     """
@@ -317,18 +337,23 @@ def _records(types: list[Any], count: int) -> NDArray[Any]:
     total = sum(sizes)
     # Round the record's size up to a power of two if it fits into a cache line, and else to a multiple of 8 bytes.
     size = 1 << (total - 1).bit_length() if total <= LINE else -(-total // 8) * 8
-    layout = np.dtype(
+    return np.dtype(
         {
             "names": [f"f{i}" for i in order],
             "formats": [types[i] for i in order],
-            "offsets": np.cumsum([0, *sizes[:-1]]).tolist(),
+            "offsets": [0, *accumulate(sizes[:-1])],
             "itemsize": size,
         }
     )
+
+
+def _records(record: np.dtype[Any], count: int) -> NDArray[Any]:
+    """Allocate `count` zeroed records of this type."""
     # Allocate one cache line more than needed, so that the records can begin at a line's boundary.
-    raw = np.zeros(count * size + LINE, np.uint8)
+    size = count * record.itemsize
+    raw = np.zeros(size + LINE, np.uint8)
     begin = -raw.ctypes.data % LINE
-    return raw[begin : begin + count * size].view(layout)
+    return raw[begin : begin + size].view(record)
 
 
 def tables(shapes: Mapping[str, type], held: list[Column]) -> dict[str, Any]:

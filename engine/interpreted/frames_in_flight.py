@@ -8,6 +8,7 @@ from typing import Any, TypeAlias
 from engine.core import storage
 from engine.core.declare import NONE
 from engine.core.medium import ieee802154, low_power_listening, medium, transmissions
+from engine.core.medium.gains import GainRows
 from engine.core.medium.medium import (
     CANCELLED,
     DELAYED,
@@ -86,7 +87,7 @@ class FramesInFlight:
         self._take_signals(given.gain)
         self._take_air({})
 
-    def lay_out(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
+    def lay_out(self, gain: GainRows) -> None:
         """Rebuild the signal and link tables for a changed network, keeping the frames in flight."""
         air = plain_air(self)
         self._take_signals(gain)
@@ -106,7 +107,7 @@ class FramesInFlight:
         for name, table in tables.items():
             setattr(self, name, table)
 
-    def _take_signals(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
+    def _take_signals(self, gain: GainRows) -> None:
         """Build the tables of links and signal powers. `gain[v]` lists (receiver, mW) for the frames of node v."""
         sim = self.sim
         # Each added node gets an empty send queue: first frame, last frame, number of frames.

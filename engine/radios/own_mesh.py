@@ -16,6 +16,7 @@ from types import ModuleType
 from typing import Any, ClassVar
 
 from engine.core.errors import ScenarioError
+from engine.core.medium.gains import Gains
 from engine.documents import limits
 from engine.networks.explicit import SIGNALS, Explicit
 from engine.networks.network import LinkChange, Network, Position
@@ -62,7 +63,7 @@ class OwnMesh(ABC):
         there, back = (ratio if ratio >= radio.least_quality else 0.0 for ratio in ratios)
         return there, back
 
-    def gain(self, ids: Sequence[str], positions: Sequence[Position]) -> list[list[tuple[int, float]]]:
+    def gain(self, ids: Sequence[str], positions: Sequence[Position]) -> Gains:
         """Return for each node the sorted list of (receiver, mean power in mW), like `Propagation.gain`."""
         from engine.radios import vectorised
 

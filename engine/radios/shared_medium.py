@@ -4,6 +4,7 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
+from engine.core.medium.gains import GainRows
 from engine.core.medium.medium import Mac, Medium, Physical
 from engine.core.medium.meter import BITRATE_BPS, BYTE, FIELD_BYTES, OVERHEAD_BYTES, PAYLOAD_BYTES
 from engine.documents.field_types import Boolean, Fraction, Number, WholeNumber
@@ -105,7 +106,7 @@ class SharedMedium(Radio):
         """The size of an ACK on the air."""
         return BYTE * (max(0, self.overhead_bytes - HEADER_BYTES) + self.ack_bytes)
 
-    def shared(self, physical: Physical, gain: list[list[tuple[int, float]]], **tables: Any) -> Medium:
+    def shared(self, physical: Physical, gain: GainRows, **tables: Any) -> Medium:
         """Build a Medium from the powers in `physical` and this radio's settings. Medium explains `gain` and `tables`."""
         jitter_s, backoff_s = self.waits_s
         physical = physical._replace(

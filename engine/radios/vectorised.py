@@ -5,12 +5,12 @@ IEEE 754 fixes the result of each operation. A loop that runs until convergence 
 not converged. Arrays are needed because a network of a few hundred nodes has tens of thousands of pairs.
 """
 
-from itertools import pairwise
 from typing import Any, TypeAlias
 
 import numpy as np
 
 from engine.core.errors import ScenarioError
+from engine.core.medium.gains import Gains
 from engine.core.medium.medium import DECAY_STEPS
 from engine.core.portable_math import LN2_HIGH, LN2_LOW, LN10
 
@@ -19,6 +19,9 @@ Array: TypeAlias = Any
 
 SQRT_PI, SQRT_2, SQRT_2_PI = (np.sqrt(x) for x in (np.pi, 2.0, 2.0 * np.pi))
 LOWEST = 0.7071067811865476
+TERMS_PER_CHECK = 4
+BLOCK_NODES, BLOCK_PAIRS = 64, 1 << 19
+"""`pairs_within` takes this many nodes at once, or fewer if it might otherwise compare more pairs than this."""
 
 
 at_least = np.maximum
@@ -64,20 +67,23 @@ def erfc(x: Array) -> Array:
     gaussian, result, is_small = exp(-x * x), np.empty_like(x), x < 2.5
     # Use a power series below 2.5, and otherwise 60 levels of a continued fraction, from the innermost level outwards.
     result[is_small] = 1.0 - 2.0 / SQRT_PI * gaussian[is_small] * _series(x[is_small])
-    fraction = np.zeros(len(x) - int(is_small.sum()))
-    for k in range(60, 0, -1):
-        fraction = k / 2.0 / (x[~is_small] + fraction)
-    result[~is_small] = gaussian[~is_small] / (SQRT_PI * (x[~is_small] + fraction))
+    if len(large := x[~is_small]):
+        fraction = np.zeros_like(large)
+        for k in range(60, 0, -1):
+            fraction = k / 2.0 / (large + fraction)
+        result[~is_small] = gaussian[~is_small] / (SQRT_PI * (large + fraction))
     return result
 
 
 def _series(x: Array) -> Array:
     """Sum the power series that `erfc` uses below 2.5, for each element until its terms are negligible."""
     term, total, twice_x_squared, k = x.copy(), x.copy(), 2.0 * x * x, 1
-    while (unconverged := term > 1e-17 * total).any():
-        k += 2
-        term = np.where(unconverged, term * (twice_x_squared / k), term)
-        total = np.where(unconverged, total + term, total)
+    # A negligible term is less than half of the sum's last bit, and later terms are smaller, so they change no sum.
+    while (term > 1e-17 * total).any():
+        for _ in range(TERMS_PER_CHECK):
+            k += 2
+            term *= twice_x_squared / k
+            total += term
     return total
 
 
@@ -110,13 +116,10 @@ def milliwatts(dbm: Array) -> Array:
     return exp(dbm / 10.0 * LN10)
 
 
-def by_sender(n: int, sender: Array, receiver: Array, mw: Array) -> list[list[tuple[int, float]]]:
+def by_sender(n: int, sender: Array, receiver: Array, mw: Array) -> Gains:
     """Return for each of n senders the list of (receiver, power), sorted by receiver."""
     order = np.argsort(sender.astype(np.int64) * n + receiver)
-    signals = list(zip(receiver[order].tolist(), mw[order].tolist(), strict=True))
-    # Cut the sorted list into one slice for each sender.
-    ends = np.cumsum(np.bincount(sender, minlength=n)).tolist()
-    return [signals[begin:end] for begin, end in pairwise([0, *ends])]
+    return Gains(np.searchsorted(sender[order], np.arange(n + 1)), receiver[order], mw[order])
 
 
 def pairs_within(
@@ -126,20 +129,27 @@ def pairs_within(
 
     Raises: ScenarioError when there are more than `most`.
     """
-    # `partners` gets an array for each of `nodes`. It starts with an empty array, so that it can always be concatenated.
-    is_unvisited, partners, count = np.ones(len(x), bool), [nodes[:0]], 0
-    by_x = np.argsort(x)  # only a strip is searched, a metre wider for rounding
+    by_x = np.argsort(x)
     x_sorted, y_sorted, z_sorted = x[by_x], y[by_x], z[by_x]
-    strip_starts = np.searchsorted(x_sorted, x[nodes] - (reach + 1.0), side="left").tolist()
-    strip_ends = np.searchsorted(x_sorted, x[nodes] + (reach + 1.0), side="right").tolist()
-    for v, strip in zip(nodes.tolist(), map(slice, strip_starts, strip_ends), strict=True):
-        # Excluding visited nodes omits the pair (v, v), and lists a pair of two of the `nodes` only once.
-        is_unvisited[v] = False
+    # A node is paired only with points of a higher rank. That omits (v, v), and lists a pair of two `nodes` only once.
+    rank = np.full(len(x), len(nodes))
+    rank[nodes] = np.arange(len(nodes))
+    nodes, size = nodes[np.argsort(x[nodes])], max(1, min(BLOCK_NODES, BLOCK_PAIRS // max(1, len(x))))
+    # The lists start with an empty array, so that they can always be concatenated.
+    firsts, partners, count = [nodes[:0]], [nodes[:0]], 0
+    for begin in range(0, len(nodes), size):
+        # Only the strip around a block of nodes is searched, a metre wider for rounding. Each node has a row of distances.
+        block = nodes[begin : begin + size]
+        strip = slice(*np.searchsorted(x_sorted, (x[block[0]] - reach - 1.0, x[block[-1]] + reach + 1.0)))
+        v = block[:, None]
         dx, dy, dz = x_sorted[strip] - x[v], y_sorted[strip] - y[v], z_sorted[strip] - z[v]
-        within = by_x[strip][dx * dx + dy * dy + dz * dz <= reach * reach]
-        partners.append(within[is_unvisited[within]])
+        rows, columns = np.nonzero(dx * dx + dy * dy + dz * dz <= reach * reach)
+        a, b = block[rows], by_x[strip][columns]
+        is_first = rank[a] < rank[b]
+        firsts.append(a[is_first])
+        partners.append(b[is_first])
         if (count := count + len(partners[-1])) > most:
             allowed = f"at most {most:,.0f} pairs: fewer nodes, a larger area, or less power"
             problem = "not enough memory for all pairs of nodes that may hear each other"
             raise ScenarioError("radio", f"{len(x):,} nodes", allowed, problem)
-    return np.repeat(nodes, [len(row) for row in partners[1:]]), np.concatenate(partners)
+    return np.concatenate(firsts), np.concatenate(partners)

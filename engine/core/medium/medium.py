@@ -26,6 +26,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
 from engine.core.declare import NONE
+from engine.core.medium.gains import GainRows
 from engine.core.medium.transmissions import (
     BEGIN,
     END,
@@ -123,7 +124,7 @@ class Medium(NamedTuple):
     ratios: Sequence[float] = ()
     bit_hazards: Sequence[float] = (0.0,)
     fades: Sequence[float] = (1.0,)
-    gain: Sequence[Sequence[tuple[int, float]]] = ()
+    gain: GainRows = ()
     qualities: Callable[[Sequence[float]], list[float]] | None = None
     noise_floor_mw: float | None = None
     air_s: Sequence[float] = ()

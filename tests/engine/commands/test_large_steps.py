@@ -162,9 +162,11 @@ def test_received_power_is_recomputed_only_for_a_moved_or_added_node(monkeypatch
     assert isinstance(radio, LogDistance)
     afresh, louder = LogDistance(kind="log-distance"), radio.model_copy(update={"tx_dbm": 3.0})
     positions = run.network.positions()
-    assert radio.gain(1, positions) == afresh.gain(1, positions)
-    assert louder.gain(1, positions) == LogDistance(kind="log-distance", tx_dbm=3.0).gain(1, positions)
-    assert radio.gain(2, positions[:9]) == afresh.gain(2, positions[:9])
+    assert list(radio.gain(1, positions)) == list(afresh.gain(1, positions))
+    assert list(louder.gain(1, positions)) == list(
+        LogDistance(kind="log-distance", tx_dbm=3.0).gain(1, positions)
+    )
+    assert list(radio.gain(2, positions[:9])) == list(afresh.gain(2, positions[:9]))
 
 
 def test_a_node_with_too_many_neighbours_ranks_its_links_in_linear_time(

@@ -108,8 +108,8 @@ WRITES = some.lists(some.tuples(some.integers(0, 2), some.integers(0, 39), some.
 @pytest.mark.slow
 @given(some.lists(some.tuples(some.booleans(), WRITES), max_size=6))
 def test_single_and_bulk_writes_to_a_sparse_table_match_a_list_of_lists(batches):
-    declared = [("notes", field) for field in fields(Notes) if field.name == "way"]
-    (column,) = storage.make(declared, Env(3, NONE, 1), storage.Links.of([[], [], []]), None)
+    columns = storage.make({"notes": Notes}, Env(3, NONE, 1), storage.Links.of([[], [], []]), None)
+    (column,) = (c for c in columns if c.field.name == "way")
     table, expected = column.table(), [[NONE] * 40 for _ in range(3)]
     for in_bulk, writes in batches:
         for v, i, value in writes:
