@@ -73,7 +73,7 @@ def entries(
     """
     # Nodes of equal degree d have equally many entries, so each degree is computed once.
     nodes = Counter(degrees)
-    total = 0
+    total, fields_by_axes = 0, Counter[tuple[str, ...]]()
     for _, field in columns(spec):
         if field.kind.is_dormant(env) or (field.axes and not field.kind.is_needed(env, par)):
             continue
@@ -82,9 +82,13 @@ def entries(
         if known is not None and field.is_sparse and field.axes == ("node",):
             total += sum(count * min(env.n, known + d) for d, count in nodes.items())
             continue
+        fields_by_axes[field.axes] += 1
+    for declared_axes, copies in fields_by_axes.items():
         # A node's positions are kept by each of its neighbours: "near" sums up to its own degree, seen from there.
-        axes = ["pos" if axis == "near" else axis for axis in field.axes]
-        total += sum(count * prod(_width(axis, d, env, par) for axis in axes) for d, count in nodes.items())
+        axes = ["pos" if axis == "near" else axis for axis in declared_axes]
+        total += copies * sum(
+            count * prod(_width(axis, d, env, par) for axis in axes) for d, count in nodes.items()
+        )
     return total
 
 

@@ -88,7 +88,9 @@ class LinkSurvey:
 
     @cached_property
     def means(self) -> list[dict[Link, float]]:
-        """Each working link's mean net ratio, twice: for the start of the trace, and for the whole trace."""
+        """Each working link's mean net ratio. A trace has two of these: for its start, and for all of it."""
+        if not self.network.changes:
+            return [{link: mean for _, link, x in self.ratios if (mean := with_loss(x, self._radio))}]
         histories = defaultdict[Link, History](list)
         for t, link, ratio in self.ratios:
             changes, net_ratio = histories[link], with_loss(ratio, self._radio)

@@ -138,22 +138,23 @@ class Zipf:
 
     def __init__(self, count: int, s: float) -> None:
         self.weights = [exp(-s * log(float(k + 1))) for k in range(count)]
+        self._total = fsum(self.weights)
 
     def one(self, stream: Stream) -> int:
         """Draw one index."""
-        return self._draw(stream, range(len(self.weights)))
+        return self._draw(stream, range(len(self.weights)), self._total)
 
     def several(self, stream: Stream, count: int) -> list[int]:
         """Draw `count` different indices."""
         remaining, drawn = list(range(len(self.weights))), []
         for _ in range(count):
-            drawn.append(self._draw(stream, remaining))
+            drawn.append(self._draw(stream, remaining, fsum(self.weights[k] for k in remaining)))
             remaining.remove(drawn[-1])
         return drawn
 
-    def _draw(self, stream: Stream, among: Sequence[int]) -> int:
-        """Draw one of the indices `among`, in proportion to its weight."""
-        x = stream.uniform() * fsum(self.weights[k] for k in among)
+    def _draw(self, stream: Stream, among: Sequence[int], total: float) -> int:
+        """Draw one of the indices `among`, in proportion to its weight. `total` is the sum of their weights."""
+        x = stream.uniform() * total
         for k in among:
             x -= self.weights[k]
             if x < 0.0:
