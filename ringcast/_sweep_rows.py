@@ -18,6 +18,7 @@ from engine.sweeps.folder import MAX_POINTS, chunk_name
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.problems import COLUMNS, Problems, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
+from spark_batch.driver.earlier_rows import renumbered
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -114,7 +115,7 @@ def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
 def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
     """Read the chunk files with these numbers into one table. Raises: ScenarioError, DamagedFile
 
-    While a sweep is being extended by more repetitions, runs that the chunks lack come from its earlier results.
+    While a sweep is being extended, runs that the chunks lack come from its earlier results.
     """
     tables = {}
     try:
@@ -136,15 +137,14 @@ def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
 
 
 def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
-    """Return, by file name, the rows from before the sweep got more repetitions, with their run numbers in `sweep`."""
+    """Return, by file name, the rows from before the sweep grew, with their numbers in `sweep`."""
     tables = {}
-    for name, data in extension.read_earlier(folder, sweep):
+    for name, data, growth in extension.read_earlier(folder, sweep):
         if not matches_checksum(data):
             raise DamagedFile(str(folder), name, "its checksum does not match")
         table = pq.ParquetFile(pa.BufferReader(data)).read().replace_schema_metadata()
-        # Runs are numbered by point (parameter combination) and then by seed, so more repetitions change the numbers.
-        runs = table["point"].to_numpy() * sweep.repetitions + table["seed"].to_numpy() - sweep.first_seed
-        tables[name] = table.set_column(0, table.field("run"), pa.array(runs))
+        if (table := renumbered(table, growth)).num_rows:
+            tables[name] = table
     return tables
 
 

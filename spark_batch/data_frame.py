@@ -50,7 +50,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
         try:
             bar.begin(sweep.runs)
             session = session_or_default(spark)
-            # If the folder holds this sweep with fewer repetitions, keep its finished runs.
+            # If the folder holds this sweep with fewer seeds or values, keep its finished runs.
             extend_folder(folder, sweep)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
@@ -83,13 +83,14 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
 def _checked(rows: DataFrame, sweep: Sweep) -> DataFrame:
     """Add a filter that makes the lazy DataFrame fail if the sweep's files have since been replaced.
 
-    A later call with more repetitions extends the sweep, which rewrites the files and renumbers the runs.
+    A later call with more seeds or values extends the sweep, which rewrites the files and renumbers the runs.
 
     The check also makes the query differ from that of an extension, so Spark cannot answer with a cached earlier result.
     """
     repetition = f"seed - {sweep.first_seed}"
     has_expected_numbering = (
-        f"{repetition} < {sweep.repetitions} AND run = point * {sweep.repetitions} + ({repetition})"
+        f"point < {sweep.points} AND {repetition} < {sweep.repetitions} "
+        f"AND run = point * {sweep.repetitions} + ({repetition})"
     )
     message = "This sweep has been extended. Use the DataFrame that the later ringcast.sweep returned."
     # Spark's assert_true raises an error for a false condition and is NULL otherwise, so no row is filtered out.

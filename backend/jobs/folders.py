@@ -18,6 +18,7 @@ from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
+from engine.sweeps.growth import growth
 from engine.sweeps.public import public_sweep
 
 log = logging.getLogger("ringcast")
@@ -46,18 +47,18 @@ def check_plugins(root: Path, id: str) -> None:
     sweep_of(root, id).check_plugins()
 
 
-def first_extended(root: Path, ids: list[str], submission: Submission) -> str | None:
-    """Return the first of these ids whose sweep differs from the submitted sweep only by having fewer repetitions."""
+def first_included(root: Path, ids: list[str], submission: Submission) -> str | None:
+    """Return the first of these ids whose runs are all runs of the submitted sweep too."""
     sweep = submission.sweep()
     for id in ids:
         with suppress(OSError, ScenarioError):
-            if extension.extends(sweep, sweep_of(root, id)):
+            if growth(sweep_of(root, id), sweep) is not None:
                 return id
     return None
 
 
 def copy_rows(root: Path, source: str, target: str) -> None:
-    """Give a sweep the finished runs of the sweep that it extends. Runs that cannot be copied are simulated again."""
+    """Give a sweep the finished runs of a sweep that it includes. Runs that cannot be copied are simulated again."""
     try:
         extension.copy_rows(Folder(root / source), Folder(root / target))
     except (OSError, ScenarioError) as error:

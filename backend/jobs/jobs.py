@@ -14,6 +14,7 @@ from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, contextmanager, suppress
 from datetime import UTC, datetime
+from itertools import chain, count
 from typing import Any, TypeVar
 
 from backend.errors import Refusal
@@ -180,9 +181,7 @@ class Jobs:
     def check_owner(self, id: str, visitor: str | None) -> None:
         """Raises Refusal unless the visitor started the sweep."""
         if not is_owner(self.find(id).entry.owner, visitor):
-            allowed = (
-                "the browser that it was started from; a changed copy of it can be started from anywhere"
-            )
+            allowed = "the browser that it was started from; a copy of it can be started from anywhere"
             raise Refusal(403, "sweep", id, allowed, "this sweep was started by another user")
 
     def describe(self, job: SweepJob, visitor: str | None) -> Job:
@@ -221,15 +220,15 @@ class Jobs:
         """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
 
         `owner` is the id of the visitor who submits it.
-        If the sweep only has more repetitions than another sweep, it gets a copy of that sweep's finished runs. The other
+        If the sweep has all runs of another sweep, it gets a copy of that sweep's finished runs. The other
         sweep stays as it is, because it may belong to another visitor, and links to it must keep working.
         Raises Refusal if the sweep would exceed a limit.
         """
-        id = self._id_of(sweep)
+        id = self._id_of(sweep, owner)
         if id in self.all:
             return self.all[id], False
         self._check_counts()
-        smaller_sweep = await self._extended_by(sweep)
+        smaller_sweep = await self._included_in(sweep)
         await self._check_disk(sweep.mb + (smaller_sweep.mb if smaller_sweep else 0))
         if id in self.all:  # somebody submitted the same sweep meanwhile
             return self.all[id], False
@@ -256,33 +255,39 @@ class Jobs:
             self.scheduler.set_state(job, "queued")
         return job, True
 
-    async def _extended_by(self, sweep: Submission) -> Entry | None:
-        """Return a stored sweep whose runs `sweep` can reuse, because it differs only by having fewer repetitions.
+    async def _included_in(self, sweep: Submission) -> Entry | None:
+        """Return a stored sweep whose runs `sweep` can reuse, because it differs at most by having fewer seeds or values.
 
         Of several such sweeps, choose the sweep with the most finished runs. Return None if there is no such sweep.
         """
         similar = {
             id: job.entry
             for id, job in self.all.items()
-            if not job.outdated and (job.entry.name, job.entry.points) == (sweep.name, sweep.points)
+            if not job.outdated and job.entry.name == sweep.name and job.entry.runs <= sweep.runs
         }
-        ids = sorted(similar, key=lambda id: -similar[id].done)
-        extended_id = await self.work.call(folders.first_extended, self.root, ids, sweep) if ids else None
-        return similar[extended_id] if extended_id else None
+        with suppress(OverLimit):  # the large documents of others must not keep this sweep from starting
+            ids = sorted(similar, key=lambda id: -similar[id].done)
+            if ids and (found := await self.work.call(folders.first_included, self.root, ids, sweep)):
+                return similar[found]
+        return None
 
-    def _id_of(self, sweep: Submission) -> str:
+    def _id_of(self, sweep: Submission, visitor: str) -> str:
         """Return the id under which a submitted sweep is stored, which is normally the hash of its document.
 
-        If results of another engine version have that id already, the current engine version is appended.
+        If results of another engine version have that id already, the current engine version is appended. If another
+        visitor's stopped sweep has it, which this visitor cannot resume, a number is appended.
         """
-        document_hash = sweep.hash
-        for id, job in self.all.items():
-            if folders.document_id(id) == document_hash and not job.outdated:
-                return id
-        unused_id = document_hash
-        while unused_id in self.all:  # this repeats if a pre-release of this engine has taken the second id
-            unused_id = folders.id_with_engine(unused_id)
-        return unused_id
+        same = {
+            id: job.entry
+            for id, job in self.all.items()
+            if folders.document_id(id) == sweep.hash and not job.outdated
+        }
+        usable = [id for id, entry in same.items() if entry.state not in ("cancelled", "failed")]
+        usable += [id for id, entry in same.items() if is_owner(entry.owner, visitor)]
+        if usable:
+            return usable[0]
+        first = (sweep.hash,) if same else (sweep.hash, folders.id_with_engine(sweep.hash))
+        return next(id for id in chain(first, (f"{sweep.hash}-{k}" for k in count(2))) if id not in self.all)
 
     async def resume(self, id: str) -> SweepJob:
         """Queue a cancelled or failed sweep again. Finished runs are kept. Raises Refusal."""
@@ -315,8 +320,8 @@ class Jobs:
     async def delete(self, id: str) -> None:
         """Delete a sweep and its results. Raises Refusal if they stay on disk."""
         job = await self.cancel(id)
-        if self.all.pop(id, None) is None:
-            raise unknown_sweep(id)
+        if self.all.pop(id, None) is None:  # another request has deleted it meanwhile
+            return
         job.deleted = True
         try:
             await self._remove(id)

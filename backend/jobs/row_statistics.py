@@ -54,10 +54,12 @@ class StoredRows:
         from backend.jobs import parquet
 
         sweep = self._sweep
-        for name, data in extension.read_earlier(self._folder, sweep):
+        for name, data, growth in extension.read_earlier(self._folder, sweep):
             columns = self._read(parquet.earlier_reader(self._folder, name, data), ["point", "seed", *names])
-            for point, seed, *values in zip(*columns.values(), strict=True):
-                yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
+            points = {old: growth.point(old) for old in set(columns["point"])}
+            for old, seed, *values in zip(*columns.values(), strict=True):
+                if (point := points[old]) is not None:
+                    yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:

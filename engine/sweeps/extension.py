@@ -1,8 +1,9 @@
-"""Extends a sweep to more repetitions, so that its finished runs are not simulated again.
+"""Extends a sweep to more seeds or further values, so that its finished runs are not simulated again.
 
-The number of a run depends on `repetitions`, so an extended sweep needs new chunks. The old chunks become *earlier rows*:
-files `earlier-rows/REPETITIONS-CHECKSUM.parquet`, whose rows are identified by point and seed. A job copies these rows into
-its new chunks, simulates the other runs, and deletes the earlier rows when all chunks are finished.
+The numbers of the runs change, so an extended sweep needs new chunks. The old chunks become *earlier rows*: files
+`earlier-rows/REPETITIONS-CHECKSUM.parquet`. The document that they come from is beside them as `CHECKSUM.json`, and tells
+the values of their points (see `engine.sweeps.growth`). A job copies these rows into its new chunks, simulates the other
+runs, and deletes the earlier rows when all chunks are finished.
 
 An extension may be killed after any step, because the order of the steps keeps two invariants. Every finished run is in a
 chunk or among the earlier rows, and every chunk belongs to the current sweep.json.
@@ -17,15 +18,18 @@ from dataclasses import replace
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import checksum
+from engine.sweeps.document import load_sweep
 from engine.sweeps.folder import EARLIER_ROWS, Folder
 from engine.sweeps.grid import Sweep
+from engine.sweeps.growth import Growth, growth
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.pair_limit import check_pairs
 
 _FILE = re.compile(rf"{EARLIER_ROWS}/([0-9]+)-[0-9a-f]{{32}}\.parquet")
+_DOCUMENT = re.compile(rf"{EARLIER_ROWS}/[0-9a-f]{{32}}\.json")
 
 
-def with_repetitions(sweep: Sweep, repetitions: int) -> Sweep:
+def _with_repetitions(sweep: Sweep, repetitions: int) -> Sweep:
     """Return the same sweep with another number of repetitions."""
     plain = sweep.plain | {"repetitions": repetitions}
     if repetitions == 1:  # a canonical document has no defaults
@@ -34,13 +38,12 @@ def with_repetitions(sweep: Sweep, repetitions: int) -> Sweep:
 
 
 def extends(sweep: Sweep, earlier: Sweep) -> bool:
-    """Return whether `sweep` differs from `earlier` only by having more repetitions."""
-    shortened = with_repetitions(sweep, earlier.repetitions)
-    return sweep.repetitions > earlier.repetitions and dump(shortened.plain) == dump(earlier.plain)
+    """Return whether `sweep` differs from `earlier` only by having more seeds or further values."""
+    return sweep.runs > earlier.runs and growth(earlier, sweep) is not None
 
 
 def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
-    """Return the sweep for which to reserve the result folder: the stored one if `sweep` only adds repetitions to it.
+    """Return the sweep for which to reserve the result folder: the stored one if `sweep` only adds runs to it.
 
     Otherwise return `sweep` itself. Reserving the folder for an extended sweep would be refused as a different sweep.
     Raises: ScenarioError if a sweep that has not begun has too many paired differences.
@@ -61,36 +64,56 @@ def earlier_files(folder: Folder) -> list[str]:
     return sorted(filter(_FILE.fullmatch, folder.names(EARLIER_ROWS)))
 
 
-def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and the content of each file with results from before the sweep got more repetitions.
+def _documents(folder: Folder) -> list[str]:
+    return sorted(filter(_DOCUMENT.fullmatch, folder.names(EARLIER_ROWS)))
+
+
+def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes, Growth]]:
+    """Yield the name and the content of each file with results from before the sweep grew, and where its rows belong.
 
     Raises: ScenarioError if a file is from a sweep that `sweep` does not extend, and FileNotFoundError.
     """
-    names = earlier_files(folder)
+    names, known = earlier_files(folder), dict[str, Growth]()
+
+    def learn(document: bytes) -> None:
+        with suppress(ScenarioError):  # the rows of a damaged document are refused below
+            if found := growth(load_sweep(document, "sweep.json", checked=True), sweep):
+                known[origin_of(document)] = found
+
+    for document in folder.files.read_each(_documents(folder)):
+        learn(document)
     for name, data in zip(names, folder.files.read_each(names), strict=True):
-        # The file's name starts with the sweep's number of repetitions at that time. Rebuild the document of that
-        # time, and compare its hashes (the origin) with the hashes in the file. A file without hashes passes.
-        repetitions = int(name.removeprefix(f"{EARLIER_ROWS}/").partition("-")[0])
-        origin = origin_of(dump(with_repetitions(sweep, repetitions).plain))
-        if repetitions > sweep.repetitions or not same_origin(stored_origin(data) or origin, origin):
+        # Without its document, a file can differ from the sweep only in the repetitions, which its name states.
+        if _of_file(data, known) is None:
+            repetitions = int(name.removeprefix(f"{EARLIER_ROWS}/").partition("-")[0])
+            learn(dump(_with_repetitions(sweep, repetitions).plain))
+        if (found := _of_file(data, known)) is None:
             allowed = "the original sweep.json; if the file was copied from another sweep, delete it"
             raise ScenarioError(
                 "out", f"{folder}/{name}", allowed, f"{name} does not belong to the sweep in sweep.json"
             )
-        yield name, data
+        yield name, data, found
+
+
+def _of_file(data: bytes, by_origin: dict[str, Growth]) -> Growth | None:
+    """Return the entry for a file's origin. Any entry fits a file without an origin, whose damage its reader notices."""
+    stored = stored_origin(data)
+    return next((x for origin, x in by_origin.items() if stored is None or same_origin(stored, origin)), None)
 
 
 def copy_rows(source: Folder, target: Folder) -> None:
     """Copy all finished runs of `source` into the subfolder earlier-rows of `target`, which may be the same folder.
 
-    A sweep with more repetitions reuses the runs there. Chunk files that belong to another sweep are skipped.
+    A sweep that has all runs of `source` reuses them there. Chunk files that belong to another sweep are skipped.
 
     Raises: ScenarioError if the sweep.json of `source` was edited, and OSError.
     """
-    repetitions = source.sweep().repetitions
+    repetitions, document = source.sweep().repetitions, source.read("sweep.json")
     source.check_document()
+    # A document is written before its rows, and deleted after them.
+    target.files.write_once(f"{EARLIER_ROWS}/{checksum(document)}.json", document)
     if source is not target:
-        for name in earlier_files(source):
+        for name in (*_documents(source), *earlier_files(source)):
             target.files.write_once(name, source.read(name))
     for data in source.read_chunks(list(source.chunks())):
         if not source.is_foreign(data):
@@ -98,7 +121,7 @@ def copy_rows(source: Folder, target: Folder) -> None:
 
 
 def extend(folder: Folder, sweep: Sweep, check_ownership: Callable[[], None]) -> None:
-    """Turn the folder into an unfinished folder of `sweep`, which is the stored sweep with more repetitions.
+    """Turn the folder into an unfinished folder of `sweep`, which is the stored sweep with more runs.
 
     The finished runs move to the subfolder earlier-rows, the summaries are deleted, and sweep.json is replaced last.
     The old plan.json stays until the job replaces it, because it marks the files in the folder as Ringcast's own.
@@ -126,7 +149,7 @@ def extend(folder: Folder, sweep: Sweep, check_ownership: Callable[[], None]) ->
 
 def remove_earlier(folder: Folder) -> None:
     """Delete the earlier rows. Call this only when all chunks are finished."""
-    if names := earlier_files(folder):
+    if names := [*earlier_files(folder), *_documents(folder)]:
         for name in names:
             folder.remove(name)
         _remove_if_empty(folder, EARLIER_ROWS)

@@ -127,7 +127,10 @@ class Folder:
         if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
             self.check_document()
         problem = f"it holds another sweep, which differs in {', '.join(sorted(changed))}"
-        allowed = f"another folder, or the same sweep with repetitions of {stored.repetitions:,} or more"
+        allowed = (
+            f"another folder, or the same sweep with repetitions of {stored.repetitions:,} or more, "
+            "whose axes keep all their values and may have further values"
+        )
         raise ScenarioError("out", str(self), allowed, problem)
 
     def _restore_document(self, sweep: Sweep) -> None:
@@ -181,7 +184,7 @@ class Folder:
             )
             allowed = (
                 "the original sweep.json (undo the edit, or move the file elsewhere and run the original sweep again); "
-                "to add seeds, raise repetitions in a copy of that file; a new folder for other changes; "
+                "to add runs, add values or raise repetitions in a copy of that file; a new folder for other changes; "
                 "if the chunks were copied from another sweep, delete them"
             )
             raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)

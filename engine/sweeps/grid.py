@@ -101,7 +101,7 @@ class Sweep:
                 )
                 raise ScenarioError("plugins", name, allowed, problem)
         # A protocol that the sweep uses but does not list as a plug-in was built in, so it must not be a plug-in here.
-        replaceable_in_use = REPLACEABLE.intersection(_protocol_names(self.base, self.columns))
+        replaceable_in_use = REPLACEABLE.intersection(self.protocol_names)
         for name in plugins_among(replaceable_in_use - self.plugins.keys()):
             if among is None or name in among:
                 problem = f"the sweep used the built-in protocol {name}, which a plug-in now replaces"
@@ -122,11 +122,15 @@ class Sweep:
         """The labels of the values, by axis path, for the axes that have labels."""
         return {c.path: c.labels for c in self.columns if c.labels is not None}
 
+    @property
+    def protocol_names(self) -> list[str]:
+        """The names of the distinct protocols, which need not be loaded."""
+        return list(dict.fromkeys(_protocol_names(self.base, self.columns)))
+
     @cached_property
     def protocols(self) -> list[ProtocolSpec]:
         """The distinct protocols that the sweep simulates."""
-        names = dict.fromkeys(_protocol_names(self.base, self.columns))
-        return [protocol(name) for name in names]
+        return [protocol(name) for name in self.protocol_names]
 
     @cached_property
     def protocol_axis(self) -> tuple[int, list[ProtocolSpec]]:
@@ -238,6 +242,13 @@ class Sweep:
             documents = (adapted(self.as_written(point * self.repetitions)) for point in points)
             return any(load_scenario(document).own_mesh() for document in documents)
         return False
+
+    def area_radio(self, point: int) -> Radio | None:
+        """Return the radio whose automatic area a point shares, which other points may decide. None: it shares no area."""
+        with suppress(ScenarioError):
+            if self._area_radios and has_automatic_area(self.as_written(point * self.repetitions)):
+                return self._area_radios.get(self.radio_kind(point))
+        return None
 
     @cached_property
     def _radio_kinds(self) -> dict[int, str]:

@@ -145,11 +145,11 @@ def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
     folder.check_engine()
     is_extension = extends(sweep, stored := folder.sweep())
     if folder.begun and not resume and not is_extension:
-        allowed = "another folder, --resume to continue it, or more repetitions to extend it"
+        allowed = "another folder, --resume to continue it, or more repetitions or values to extend it"
         raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
     check_disk(sweep, folder)
     if is_extension:
-        change = f"from {stored.repetitions:,} to {sweep.repetitions:,} repetitions"
+        change = f"from {stored.runs:,} to {sweep.runs:,} runs"
         sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
 
 

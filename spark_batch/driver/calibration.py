@@ -49,15 +49,17 @@ def calibrate(
     sweep: Sweep,
     on_progress: Callable[[str], None] = lambda text: None,
     cancelled: Callable[[], bool] = lambda: False,
+    instead: Callable[[int], int] = lambda run: run,
 ) -> Calibration:
     """Time the first run, the last run and some runs between them, for about a quarter of a second in total.
 
     The sweep's code is compiled first if necessary. `on_progress` gets a description of each step.
+    `instead` replaces a run that need not be simulated by a run that must be.
     """
     load_code(sweep, lambda title: on_progress(f"compiling {title}"))
     on_progress("trying some runs")
     player, seconds = Player(sweep), list[float]()
-    first, *others = spread_out(sweep.runs, 9)
+    first, *others = dict.fromkeys(map(instead, spread_out(sweep.runs, 9)))
     begin = time.perf_counter()
     player.row(first)  # this also loads the remaining code, so its time counts only if the run is long
     if (duration := time.perf_counter() - begin) > LONG_RUN_S:

@@ -29,7 +29,6 @@ from spark_batch.driver.progress import ChunkCounter, Progress
 from spark_batch.driver.summary import Summaries
 from spark_batch.driver.waves import Waves
 from spark_batch.executor import shipping, tasks
-from spark_batch.executor.worker_state import load_code
 from spark_batch.spark.errors import Cancelled
 from spark_batch.spark.session import WAITING, Session
 from spark_batch.spark.worker_check import check_workers
@@ -121,7 +120,7 @@ class Job:
         self.folder.remove("_done")
         plan = repair.restore_plan(self.folder, sweep, stored_chunks)
         check_disk(sweep, self.folder)
-        # If the sweep has been given more repetitions, these are the results that it had before.
+        # If the sweep has grown, these are the results that it had before.
         earlier_rows = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
         check_workers(
             self.session, self.tag, self._report_step, self._cancelled.is_set, sweep_name=sweep.name
@@ -129,14 +128,12 @@ class Job:
         # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
         run_s = inf
         if plan is None:
-            sweep_to_time = _last_repetition(sweep) if earlier_rows else sweep
-            # The whole sweep decides whether compiling pays, and not only the runs that are timed.
-            if earlier_rows:
-                self._in_thread(
-                    lambda: load_code(sweep, lambda title: self._report_step(f"compiling {title}"))
-                )
             run_s = self._in_thread(
-                lambda: calibrate(sweep_to_time, self._report_step, self._cancelled.is_set).mean
+                lambda: (
+                    calibrate(
+                        sweep, self._report_step, self._cancelled.is_set, earlier_rows.new_run_like
+                    ).mean
+                )
             )
             plan = plan_for(sweep, run_s, self.session.slots)
             ownership.check()
@@ -285,7 +282,7 @@ class _PartialSummaries:
 
 
 def extend_folder(folder: Folder, sweep: Sweep) -> None:
-    """If the folder holds the same sweep with fewer repetitions, convert it so that `sweep` reuses its finished runs.
+    """If the folder holds the same sweep with fewer seeds or values, convert it so that `sweep` reuses its finished runs.
 
     Raises: ScenarioError
 
@@ -295,12 +292,6 @@ def extend_folder(folder: Folder, sweep: Sweep) -> None:
         check_disk(sweep, folder)
         with owned(folder, "job") as ownership:
             extension.extend(folder, sweep, ownership.check)
-
-
-def _last_repetition(sweep: Sweep) -> Sweep:
-    """Return a copy of the sweep with only its last seed, for timing runs that an extended sweep has not done yet."""
-    last_seed = sweep.seed(sweep.runs - 1)
-    return replace(sweep, plain=sweep.plain | {"first_seed": last_seed, "repetitions": 1})
 
 
 def check_disk(sweep: Sweep, folder: Folder) -> None:

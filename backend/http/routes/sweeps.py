@@ -129,7 +129,8 @@ async def create(
 ) -> Job:
     """Queue a sweep. The same document gives the same sweep, which is run only once per engine version.
 
-    A document that only raises `repetitions` gives a new sweep, which reuses the finished runs of the earlier sweep.
+    A document that only adds seeds or values gives a new sweep, which reuses the finished runs of the earlier sweep.
+    So does the document of a sweep that another visitor has cancelled, or that has failed.
     """
     sweep = await server.work.call(sweep_checks.checked, body, server.settings, most_s=CHECK_S)
     owner = ensure_id(visitor, request, response)
@@ -170,11 +171,12 @@ async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
     return server.jobs.describe(await server.jobs.resume(id), visitor)
 
 
-@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 503))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 503))
 async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
-    """Delete a sweep and its results."""
-    server.jobs.check_owner(id, visitor)
-    await server.jobs.delete(id)
+    """Delete a sweep and its results. It is no error if the sweep is gone already."""
+    if id in server.jobs.all:
+        server.jobs.check_owner(id, visitor)
+        await server.jobs.delete(id)
     return SweepGone(id=id)
 
 

@@ -1,4 +1,4 @@
-"""Tests that raising `repetitions` extends a sweep, simulates only the missing runs, and survives being killed."""
+"""Tests that more seeds or values extend a sweep, which simulates only the missing runs, and survives being killed."""
 
 import json
 import shutil
@@ -53,6 +53,10 @@ DOCUMENT = {
 
 def sweep(repetitions, **changes):
     return load_sweep(DOCUMENT | {"repetitions": repetitions} | changes)
+
+
+def with_losses(repetitions, *losses):
+    return sweep(repetitions, axes=[{"path": "radio.loss", "values": list(losses)}])
 
 
 class InProcess:
@@ -144,34 +148,36 @@ def play_until(path, kind, of, changes):
 
 
 def stored(folder):
-    """Return the digest of each run that a reader finds, by point and seed."""
+    """Return the digest of each run that a reader finds, by loss and seed."""
     with warnings.catch_warnings():
         warnings.filterwarnings("ignore", ".* is unfinished")
         of, table = read_rows(folder)
     rows = table.to_pylist()
     assert [row["run"] for row in rows] == [row["point"] * of.repetitions + row["seed"] - 7 for row in rows]
-    return {(row["point"], row["seed"]): row["digest"] for row in rows}
+    assert [row["radio.loss"] for row in rows] == [of.point(row["point"])["radio.loss"] for row in rows]
+    return {(row["radio.loss"], row["seed"]): row["digest"] for row in rows}
 
 
 @pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
 @support.unequal_reach
 def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind, simulated, tmp_path):
-    play(first := opened(tmp_path / "first", kind), sweep(2))
-    had, expected = stored(first), {n: support.plain_loop(sweep(n)) for n in (3, 4)}
+    play(first := opened(tmp_path / "first", kind), sweep(1))
+    larger = with_losses(2, 0.2, 0.3, 0.4), with_losses(2, 0, 0.2, 0.3, 0.4)
+    had, expected = stored(first), [support.plain_loop(of) for of in larger]
     for changes in count():
         path = shutil.copytree(tmp_path / "first", tmp_path / str(changes))
-        if play_until(path, kind, sweep(3), changes):
+        if play_until(path, kind, larger[0], changes):
             break
         kept = stored(opened(path, kind))
         assert had.items() <= kept.items()
-        had, repetitions = kept, 3 + changes % 2  # an unfinished extension can be continued or extended
+        had, k = kept, changes % 2  # an unfinished extension can be continued or extended
         simulated.clear()
-        play(opened(path, kind), sweep(repetitions))
-        assert support.rows(Folder(path)) == expected[repetitions]
-        missing = {(row["point"], row["seed"]) for row in expected[repetitions]} - kept.keys()
-        assert set(simulated) == missing
+        play(opened(path, kind), larger[k])
+        assert support.rows(Folder(path)) == expected[k]
+        missing = [row for row in expected[k] if (row["radio.loss"], row["seed"]) not in kept]
+        assert set(simulated) == {(row["point"], row["seed"]) for row in missing}
         assert Folder(path).done
-        assert not extension.earlier_files(Folder(path))
+        assert not any(Folder(path).names("earlier-rows"))
     assert changes > 15
     assert len(had) == 6
 
@@ -184,11 +190,11 @@ def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(
 
         def read(name, path=path, made=made, reads=reads):
             if next(made) == reads:
-                extension.extend(Folder(path), sweep(3), lambda: None)
+                extension.extend(Folder(path), with_losses(3, 0, 0.2, 0.4), lambda: None)
             return (path / name).read_bytes()
 
         reader.files.read = read
-        assert stored(reader).keys() == {(0, 7), (1, 7)}
+        assert stored(reader).keys() == {(0.2, 7), (0.4, 7)}
         if next(made) <= reads:
             break
     assert reads > 3
@@ -198,12 +204,13 @@ def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(
 def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(session, tmp_path):
     earlier = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
     assert earlier.cache().count() == sweep(2).runs  # Spark must not return these rows for the extension
+    larger = with_losses(5, 0.2, 0.3, 0.4)
     frames = [
-        ringcast.sweep(DOCUMENT, repetitions=5, spark=session.spark, out=tmp_path / name)
+        ringcast.sweep(larger.plain, spark=session.spark, out=tmp_path / name)
         for name in ("extended", "fresh")
     ]
     for frame in frames:
-        assert [row.asDict() for row in frame.collect()] == support.plain_loop(sweep(5))
+        assert [row.asDict() for row in frame.collect()] == support.plain_loop(larger)
     with pytest.raises(Exception, match=r"has been extended|FAILED_READ_FILE"):
         earlier.unpersist().select("seed").collect()
     extended, fresh = Folder(tmp_path / "extended"), Folder(tmp_path / "fresh")
@@ -225,7 +232,7 @@ def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetition
     play(Folder(tmp_path / "out"), sweep(1))
     simulated.clear()
     assert command(3) == 0
-    assert "extending the sweep from 1 to 3 repetitions" in capsys.readouterr().err
+    assert "extending the sweep from 2 to 6 runs" in capsys.readouterr().err
     assert set(simulated) == {(0, 8), (0, 9), (1, 8), (1, 9)}
     with pytest.raises(ScenarioError, match=r"differs in repetitions.*repetitions of 3 or more"):
         command(2)
@@ -291,7 +298,8 @@ def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlie
         until(server, first, "done")
         rows = server.http.get(f"/api/sweeps/{first}/rows.csv").text
         monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
-        extended, other = post(3, "b").json(), post(3, "b", first_seed=8).json()
+        axes = [{"path": "radio.loss", "values": [0.2, 0.3, 0.4]}]
+        extended, other = post(3, "b", axes=axes).json(), post(3, "b", first_seed=8).json()
         assert post(4, "b").status_code == 503
         assert (extended["yours"], server.http.get(f"/api/sweeps/{first}/rows.csv").text) == (True, rows)
         assert (
@@ -301,5 +309,82 @@ def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlie
         root = server.settings.data / "sweeps"
     assert not extension.earlier_files(Folder(root / other["id"]))
     job.Job(InProcess(), folder := Folder(root / extended["id"]), "extended").play()
-    assert set(simulated) == {(0, 9), (1, 9)}
-    assert support.rows(folder) == support.plain_loop(sweep(3))
+    assert set(simulated) == {(0, 9), (1, 7), (1, 8), (1, 9), (2, 9)}
+    assert support.rows(folder) == support.plain_loop(sweep(3, axes=axes))
+
+
+def test_a_visitor_gets_a_copy_of_a_sweep_that_another_visitor_has_cancelled(
+    simulated, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
+    with serving(settings_for(tmp_path)) as server:
+        monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
+
+        def post(path, visitor, **body):
+            server.http.cookies.clear()
+            job = server.http.post(
+                f"/api/sweeps{path}", headers={"ringcast-visitor": 32 * visitor}, **body
+            ).json()
+            return job["id"], job["state"], job["yours"]
+
+        first, *_ = post("", "a", json=DOCUMENT)
+        root = server.settings.data / "sweeps"
+        job.Job(InProcess(), Folder(root / first), "first").play()
+        Folder(root / first).remove_chunk(1)
+        post(f"/{first}/cancel", "a")
+        assert post("", "a", json=DOCUMENT) == (first, "cancelled", True)
+        assert post("", "b", json=DOCUMENT) == (f"{first}-2", "queued", True)
+        assert post("", "c", json=DOCUMENT) == (f"{first}-2", "queued", False)
+        assert server.http.get(f"/api/sweeps/{first}").json()["state"] == "cancelled"
+    assert stored(folder := Folder(root / f"{first}-2")).keys() == {(0.2, 7)}
+    job.Job(InProcess(), folder, "copy").play()
+    assert support.rows(folder) == support.plain_loop(sweep(1))
+
+
+def axis(path, *values):
+    return {"path": path, "values": list(values)}
+
+
+def timers(*hellos_s):
+    hello = axis("protocol.params.hello_s", *hellos_s)
+    return {"zip": [hello, {"path": "protocol.params.hello_timeout_s", "times": 3}]}
+
+
+POWERED = DOCUMENT["base"] | {"topology": {"kind": "geometric", "n": 6, "mean_degree": 3}}
+WEAK, STRONG = ({"kind": "log-distance", "tx_dbm": dbm} for dbm in (-10, 10))
+FLOODING = {"name": "flooding"}
+GROWTHS = {
+    "both axes": (
+        [axis("topology.n", 3, 5), {"path": "radio.loss", "from": 0.1, "to": 0.2, "step": 0.1}],
+        [axis("topology.n", 3, 4, 5), axis("radio.loss", 0.2, 0, 0.1)],
+        5,
+    ),
+    "another type": ([axis("radio.loss", 0, 1)], [axis("radio.loss", 0, 0.5, 1)], 1),
+    "a zip": ([timers(1, 4)], [timers(1, 1.1, 4)], 1),
+    "other labels": (
+        [axis("protocol", FLOODING)],
+        [axis("protocol", FLOODING | {"params": {"hello_s": 2}}, FLOODING)],
+        1,
+    ),
+    "further default metrics": (
+        [axis("protocol.name", "flooding")],
+        [axis("protocol.name", "psvr", "flooding")],
+        1,
+    ),
+    "the same area": ([axis("radio", WEAK)], [axis("radio", WEAK, STRONG)], 1),
+    "another area": ([axis("radio", WEAK)], [axis("radio", STRONG, WEAK)], 2),
+}
+
+
+@pytest.mark.parametrize("case", GROWTHS)
+@support.unequal_reach
+def test_a_sweep_with_further_values_equals_a_sweep_that_had_them_from_the_start(case, simulated, tmp_path):
+    old, new, missing = GROWTHS[case]
+    changes = {"compare": None, "metrics": []} | ({"base": POWERED} if "area" in case else {})
+    play(Folder(tmp_path), sweep(1, axes=old, **changes))
+    simulated.clear()
+    play(Folder(tmp_path), larger := sweep(1, axes=new, **changes))
+    assert len(set(simulated)) == missing
+    assert support.rows(Folder(tmp_path)) == support.plain_loop(larger)
+    with pytest.raises(ScenarioError, match=r"differs in axes.*keep all their values"):
+        play(Folder(tmp_path), sweep(9, axes=old, **changes))
