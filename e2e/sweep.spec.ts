@@ -78,8 +78,13 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: 'Edit as JSON' }).click()
     const text = page.getByRole('textbox', { name: 'Sweep document' })
     const document = JSON.parse(await text.inputValue()) as Record<string, unknown>
+    await text.fill('{"base": ')
+    await expect(start).toBeDisabled()
+    await text.fill(JSON.stringify({ ...document, repetitions: 9 }))
+    await expect(start).toHaveText('Run 18 runs')
+    await page.reload()
+    await expect(start).toHaveText('Run 18 runs')
     await text.fill(JSON.stringify({ ...document, method: 'interpreted' }))
-    await page.getByRole('button', { name: 'Use this' }).click()
     await expect(page.getByTestId('sweep-sentence')).toContainText('across mean degree from 4 to 8')
     await start.click()
 
@@ -331,7 +336,7 @@ test.describe('a sweep', () => {
     const lease = page.getByRole('textbox', { name: 'Values of Lease' })
     await expect(lease).toHaveValue('5, 10, 20, 40')
     await lease.fill('2, 4')
-    await expect(page.getByText('Forget after changes with it: 5, 10')).toBeVisible()
+    await expect(page.getByText('times as much: 5, 10')).toBeVisible()
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('3')
     await page.getByRole('spinbutton', { name: 'A run lasts' }).fill('60')
     await expect(page.getByTestId('sweep-start')).toHaveText('Run 6 runs')

@@ -174,3 +174,18 @@ it.each([
   for (const text of exampleOf(path, limits).split(' or '))
     expect(parseAxis(path, text, limits)).toHaveProperty('axis')
 })
+
+it.each(['0,1', '0,1 0,2', '0,05; 0,1', '0,125', '2,5 %'])('asks what the comma in %s means', (text) => {
+  expect(parseAxis('radio.loss', text, { lo: 0, hi: 1 })).toEqual({
+    wrong: expect.stringContaining('is unclear'),
+  })
+})
+
+it.each([
+  ['0, 1', [0, 1]],
+  ['1,2,4', [1, 2, 4]],
+  ['0.5,1', [0.5, 1]],
+  ['1,000', [1000]],
+])('reads the commas in %s', (text, values) => {
+  expect(parseAxis('duration_s', text, { lo: 0, hi: 1e6 })).toEqual({ axis: { path: 'duration_s', values } })
+})

@@ -61,7 +61,22 @@ export function parseValues(path: string, text: string, p: Param): Read {
   return values.length ? { axis: { path, values } } : { wrong: 'values are needed' }
 }
 
+/**
+ * Returns the first word of a list whose comma may be a decimal comma, such as "0,1" or "2,5". In "1,2,4" the commas
+ * separate values, and in "1,000" the comma separates thousands.
+ */
+const decimalComma = (text: string): string | undefined =>
+  text
+    .split(/[;\s]+/)
+    .map((word) => word.replace(/,$/, ''))
+    .find((word) => /^[-+]?(?:0,\d+|\d+,(?!\d{3}$)\d+)$/.test(word))
+
 function readList(path: string, text: string, limits: NumberRange, example: string): Read {
+  const decimal = limits.integer ? undefined : decimalComma(text)
+  if (decimal) {
+    const [number, list] = ['.', ', '].map((sign) => decimal.replace(',', sign))
+    return { wrong: `“${decimal}” is unclear; write ${number} for one value, or ${list} for two` }
+  }
   const words = text.split(text.includes(';') ? /\s*;\s*/ : /\s*,\s+|\s+|,(?!\d{3}\b)/).filter(Boolean)
   const values = words.map(numberOf)
   const odd = words.find((_, i) => !Number.isFinite(values[i]))

@@ -6,6 +6,7 @@ import { sampleWorkload, servedAmong } from '../run/sampleTraffic'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
 import type { Schema } from '../wire/schema'
+import { withConditions } from './conditions'
 import { valueAt } from './document'
 import { eventText } from './questions/fault'
 import { withMovedProbes } from './questions/probes'
@@ -50,6 +51,9 @@ export class BaseScenario {
   /** The scenario is that of a stored sweep, whose networks change only if the user asks for it. */
   isStored = $state(false)
 
+  /** The conditions that the axes vary. */
+  conditions = $state.raw<readonly string[]>([])
+
   /** The faults that the user has chosen, by the events that they replace. */
   private chosenFaults = $state.raw<ReadonlyMap<ScenarioEvent, ScenarioEvent>>(new Map())
 
@@ -84,7 +88,8 @@ export class BaseScenario {
     // A session can go on beyond its duration, but the runs of a sweep must include its commands.
     const isOutlasted = this.ofThisRun && events.some(({ t = 0 }) => t >= (source.duration_s ?? Infinity))
     const times = { ...(isOutlasted && { duration_s: null }), ...this.chosenTimes }
-    return withTimes(this.traffic ? { ...document, workload: workloadFor(document) } : document, times)
+    const busy = this.traffic ? { ...document, workload: workloadFor(document) } : document
+    return withTimes(withConditions(busy, this.conditions), times)
   })
   /** Events that come too late to happen. */
   readonly late = $derived(

@@ -29,9 +29,14 @@ export interface CountAxis {
   scale?: 'linear' | 'log'
 }
 export type PlainAxis = ListAxis | StepAxis | CountAxis
+/** A member of a zip whose values are multiples of the first member's values. */
+export interface Multiple {
+  path: string
+  times: number
+}
 /** Axes that change together: first values, second values, … */
 export interface ZipAxis {
-  zip: PlainAxis[]
+  zip: (PlainAxis | Multiple)[]
 }
 export type Axis = PlainAxis | ZipAxis
 
@@ -53,20 +58,35 @@ export interface SweepDocument {
 
 export const isZip = (axis: Axis): axis is ZipAxis => 'zip' in axis
 
-export const plainAxes = (axis: Axis): PlainAxis[] => (isZip(axis) ? axis.zip : [axis])
+export const isMultiple = (member: PlainAxis | Multiple): member is Multiple => 'times' in member
+
+/** Returns the members of an axis as they are written. */
+export const membersOf = (axis: Axis): (PlainAxis | Multiple)[] => (isZip(axis) ? axis.zip : [axis])
+
+/** Returns the members of an axis, with the values of its multiples. */
+export function plainAxes(axis: Axis): PlainAxis[] {
+  const members = membersOf(axis)
+  const firstValues = (): Value[] => (members[0] && !isMultiple(members[0]) ? valuesOf(members[0]) : [])
+  return members.map((member) =>
+    isMultiple(member)
+      ? { path: member.path, values: firstValues().map((x) => tidy(Number(x) * member.times)) }
+      : member,
+  )
+}
 
 /** Returns the path of an axis's first field, which identifies the axis. */
-export const pathOf = (axis: Axis): string => plainAxes(axis)[0]?.path ?? ''
+export const pathOf = (axis: Axis): string => membersOf(axis)[0]?.path ?? ''
 
 export const pathsOf = (axes: readonly Axis[]): string[] =>
-  axes.flatMap((axis) => plainAxes(axis).map(({ path }) => path))
+  axes.flatMap((axis) => membersOf(axis).map(({ path }) => path))
 
 /** Tolerates rounding: 0 … 0.3 step 0.05 has seven values. */
 const SLACK = 1e-9
 
 /** How many values an axis has. */
 export function lengthOf(axis: Axis): number {
-  if (isZip(axis)) return Math.min(...axis.zip.map(lengthOf))
+  if (isZip(axis))
+    return Math.min(...axis.zip.map((member) => (isMultiple(member) ? Infinity : lengthOf(member))))
   if ('values' in axis) return axis.values.length
   if ('count' in axis) return axis.count
   const steps =
@@ -96,11 +116,15 @@ export function valuesOf(axis: PlainAxis, most = 1000): Value[] {
 export function withOnly({ zip }: ZipAxis, kept: readonly boolean[]): ZipAxis {
   const some = <T>(list: readonly T[]): T[] => list.filter((_, i) => kept[i])
   return {
-    zip: zip.map((axis) => ({
-      path: axis.path,
-      values: some(valuesOf(axis)),
-      ...('labels' in axis && axis.labels && { labels: some(axis.labels) }),
-    })),
+    zip: zip.map((axis) =>
+      isMultiple(axis)
+        ? axis
+        : {
+            path: axis.path,
+            values: some(valuesOf(axis)),
+            ...('labels' in axis && axis.labels && { labels: some(axis.labels) }),
+          },
+    ),
   }
 }
 
@@ -168,7 +192,34 @@ export function readSweep(text: string): SweepDocument {
     const why = error instanceof Error ? error.message : 'it cannot be read'
     throw new Error(`this is not JSON: ${why}`, { cause: error })
   }
-  return asSweep(value)
+  const document = asSweep(value)
+  // The form shows the document before the server has checked it.
+  const { topology, protocol, events = [] }: Record<string, unknown> = document.base
+  if (typeof valueAt(topology, 'kind') !== 'string') throw new Error('base.topology needs a kind')
+  if (typeof valueAt(protocol, 'name') !== 'string') throw new Error('base.protocol needs a name')
+  if (!Array.isArray(events) || !events.every(isObject))
+    throw new Error('base.events must be a list of commands')
+  if (!document.metrics.every(isText)) throw new Error('metrics must be a list of names')
+  return document
+}
+
+const isText = (value: unknown): value is string => typeof value === 'string'
+
+function asGoal(value: unknown): SweepGoal {
+  const {
+    minimise,
+    maximise,
+    choose,
+    bounds = [],
+  } = isObject(value) ? value : ({} as Record<string, unknown>)
+  if (!isText(minimise ?? maximise)) throw new Error('goal needs a metric to minimise or to maximise')
+  if (!Array.isArray(choose) || !choose.every(isText))
+    throw new Error('goal.choose must be a list of the paths of axes')
+  if (!Array.isArray(bounds) || !bounds.every((bound) => isText(valueAt(bound, 'metric'))))
+    throw new Error(
+      'goal.bounds must be a list of {"metric": …, "at_least": …} or {"metric": …, "at_most": …}',
+    )
+  return { ...(value as SweepGoal), bounds }
 }
 
 /** Checks the structure of a parsed sweep document, and fills in defaults. Throws an Error that says what is wrong. */
@@ -190,13 +241,19 @@ export function asSweep(value: unknown): SweepDocument {
     repetitions: typeof given.repetitions === 'number' ? given.repetitions : 1,
     first_seed: typeof given.first_seed === 'number' ? given.first_seed : 1,
     metrics: Array.isArray(given.metrics) ? given.metrics : [],
+    ...(given.goal && { goal: asGoal(given.goal) }),
   }
 }
 
 function isAxis(value: unknown): value is Axis {
   if (typeof value !== 'object' || value === null) return false
-  if ('zip' in value)
-    return Array.isArray(value.zip) && value.zip.length > 0 && value.zip.every((a) => isAxis(a) && !isZip(a))
+  if ('zip' in value) {
+    const isMember = (member: unknown, i: number): boolean =>
+      valueAt(member, 'times') === undefined
+        ? isAxis(member) && !isZip(member)
+        : i > 0 && isText(valueAt(member, 'path')) && typeof valueAt(member, 'times') === 'number'
+    return Array.isArray(value.zip) && value.zip.length > 0 && value.zip.every(isMember)
+  }
   const { path, values, from, to, step, count } = value as Record<string, unknown>
   if (typeof path !== 'string') return false
   if (Array.isArray(values)) return true

@@ -3,19 +3,25 @@ import { api, asProblem } from '../wire/api'
 import { debounce } from '../util/debounce'
 import { checkNumber, SEED } from '../util/numberRange'
 import { run } from '../run/run.svelte'
-import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
+import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate, SweepGoal } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { firstValues } from './automatic'
 import type { Ranges } from './automatic'
 import { BaseScenario } from './baseScenario.svelte'
 import { canonicalJson, isSameValue } from './compositeAxes'
-import { lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
+import { CONDITIONS, conditionPath } from './conditions'
+import { isZip, lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
 import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
+import { firstGoal, goalAlong, seedsForGoal } from './draftGoal'
+import { DraftText } from './draftText.svelte'
 import { failureAxisOf } from './failures/axis'
 import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
 import type { SweepField } from './fields'
+import { metricOf, withMetric } from './goal/goal'
+import { goalFragment } from './goal/goalUrl'
 import {
   ALL_TRANSMISSIONS,
+  DELIVERY_RATIO,
   measureOf,
   defaultMeasures,
   importantFirst,
@@ -23,7 +29,7 @@ import {
   successorOf,
   withDeliveryRatio,
 } from './measures'
-import { candidates, editable, inProportion, proposal } from './proposals'
+import { candidates, editable, inProportion, proposal, withFirst } from './proposals'
 import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic } from './traffic'
 
@@ -40,12 +46,25 @@ export class Draft {
   unfolded = $state<'form' | 'json' | null>(null)
   /** Why the protocols and the schema could not be loaded. */
   loadProblem = $state.raw<Problem | null>(null)
+  readonly json: DraftText = new DraftText(this)
   origin = $state('')
+  /** Says how a ready question differs from the run. */
+  notes = $state('')
   /** The settings with which the chart of the results opens, as in the fragment of its address. */
   chart = ''
   /** The title. A copied title has the `question` that it names, and a typed title has none. */
   private title = $state.raw<{ text: string; question?: string }>({ text: '' })
-  axes = $state.raw<Axis[]>([])
+  /** The axis of a condition has the condition's name as its path, because the run may get further events. */
+  private heldAxes = $state.raw<Axis[]>([])
+  private readonly placedAxes = $derived.by(() => {
+    const { base } = this
+    return this.heldAxes.map((axis) =>
+      base && !isZip(axis) && CONDITIONS.includes(axis.path)
+        ? { ...axis, path: conditionPath(base, axis.path) }
+        : axis,
+    )
+  })
+  goal = $state.raw<SweepGoal | null>(null)
   /** By path: a zipped axis before the user left out some values, and which of them are kept. */
   narrowed = $state.raw<Record<string, { whole: ZipAxis; kept: boolean[] }>>({})
   compare = $state<string | null>(null)
@@ -147,6 +166,7 @@ export class Draft {
       first_seed: this.firstSeed ?? 0,
       ...(this.compare === null ? {} : { compare: this.compare }),
       metrics: this.metrics,
+      ...(this.goal && { goal: this.goal }),
     },
   )
   readonly document = $derived.by(() => {
@@ -177,6 +197,7 @@ export class Draft {
   /** What the user has to do before the sweep can run; empty: nothing. */
   readonly obstacle = $derived.by(() => {
     if (!this.document) return 'The run is still loading.'
+    if (this.json.wrong) return 'The JSON document cannot be read.'
     if (this.hasErrors) return 'Some values cannot be read.'
     if ((this.base?.duration_s ?? 1) <= 0) return 'Say how long a run lasts, or clear that field.'
     if (this.document.repetitions < 1) return 'Choose a whole number of seeds, from 1 to 1,000,000.'
@@ -190,6 +211,29 @@ export class Draft {
 
   /** Why networks that were tried cannot be simulated with the events of the run, by their names. */
   readonly unfitNetworks = $derived(this.base?.events?.length ? (this.unplayable['topology'] ?? {}) : {})
+
+  get axes(): Axis[] {
+    return this.placedAxes
+  }
+
+  set axes(axes: Axis[]) {
+    const { base } = this
+    this.heldAxes = axes.map((axis) => {
+      const name = base && !isZip(axis) && CONDITIONS.find((one) => conditionPath(base, one) === axis.path)
+      return name ? { ...axis, path: name } : axis
+    })
+    this.scenario.conditions = CONDITIONS.filter((name) => pathsOf(this.heldAxes).includes(name))
+  }
+
+  /** The fragment of the address with which the result opens. The server may have the sweep with another goal. */
+  get fragment(): string {
+    return this.goal ? goalFragment(this.goal) : this.chart
+  }
+
+  /** The title, if the user has typed it. */
+  get typedName(): string {
+    return this.title.question ? '' : this.title.text
+  }
 
   /** Empty: the default title. */
   get name(): string {
@@ -273,7 +317,8 @@ export class Draft {
    * Asks the server why each value of a field cannot be simulated (null if it can). Returns an empty list on failure.
    */
   async tryValues(field: SweepField): Promise<(string | null)[]> {
-    if (!this.document) return []
+    // The scenario gets the storm of a condition only with its axis.
+    if (!this.document || field.isCondition) return []
     try {
       const document = { ...this.document, axes: this.axesWith(candidates(field)), metrics: [] }
       const { problems } = await sweepsApi.values(document, field.path)
@@ -289,16 +334,44 @@ export class Draft {
   remove(path: string): void {
     this.axes = this.axes.filter((axis) => !pathsOf([axis]).includes(path))
     if (this.compare !== null && !this.has(this.compare)) this.compare = null
+    this.goal = goalAlong(this.goal, this.axes)
     delete this.errors[path]
+  }
+
+  /** Adds a goal: the best value of the first metric, among the choices that deliver enough. */
+  addGoal(): void {
+    const delivers = this.protocol?.services.includes('publish') ?? false
+    // The best delivery ratio would make the bound on delivery pointless.
+    const metric = this.measured.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
+    this.setGoal(firstGoal(this.axes, this.compare, measureOf(metric, this.protocol), delivers))
+  }
+
+  /** Changes the goal, whose metric comes first. The seeds rise to the number that it needs. */
+  setGoal(goal: SweepGoal | null): void {
+    this.goal = goal
+    if (!goal) return
+    if (metricOf(goal) !== this.measured[0]) this.lead(metricOf(goal))
+    this.repetitions = Math.max(this.repetitions ?? 0, seedsForGoal(goal))
   }
 
   /** Adds an axis or replaces the axis that has the same path, and rescales the parameters that depend on it. */
   change(axis: PlainAxis): void {
     const field = this.field(axis.path)
-    const changed = field ? inProportion(axis, field) : axis
-    if (field && !this.has(axis.path)) this.add(changed, field)
-    else this.axes = this.axes.map((old) => (this.editable(old)?.path === axis.path ? changed : old))
+    if (field && !this.has(axis.path)) this.add(inProportion(axis, field), field)
+    else
+      this.axes = this.axes.map((old) =>
+        this.editable(old)?.path === axis.path ? withFirst(old, axis, field) : old,
+      )
     delete this.errors[axis.path]
+  }
+
+  /** Makes the field at `path` a multiple of the first field of its zip. */
+  multiply(path: string, times: number): void {
+    this.axes = this.axes.map((axis) =>
+      isZip(axis)
+        ? { zip: axis.zip.map((member) => (member.path === path ? { path, times } : member)) }
+        : axis,
+    )
   }
 
   /** Keeps some of the values of a zipped axis. The others can be chosen again. */
@@ -320,6 +393,8 @@ export class Draft {
   /** Makes a metric the first, which the chart shows, and keeps the `others`. */
   lead(name: string, others: readonly string[] = this.measured): void {
     this.metrics = importantFirst([name], withDeliveryRatio([...others, name], this.protocol))
+    if (this.goal && !this.revised && metricOf(this.goal) !== name)
+      this.goal = withMetric(this.goal, measureOf(name, this.protocol))
     const chart = new URLSearchParams(this.chart)
     chart.delete('y')
     this.chart = chart.toString()
@@ -335,15 +410,29 @@ export class Draft {
   /** Starts from a copy of a document. `origin` says in words where it comes from. */
   copyDocument(document: SweepDocument, origin = 'Copy of another sweep', chart = ''): void {
     this.origin = origin
+    this.notes = ''
+    this.json.discard()
     this.chart = chart
     this.editing = true
     this.unfolded = null
-    const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
+    const {
+      version: _,
+      name,
+      base,
+      axes,
+      repetitions,
+      first_seed,
+      compare,
+      metrics,
+      goal,
+      ...rest
+    } = document
     this.scenario.start(base)
     this.automatic = {}
     this.axes = axes
     this.compare = compare ?? null
     this.metrics = metrics
+    this.goal = goal ?? null
     this.repetitions = repetitions
     this.firstSeed = first_seed
     this.title = { text: name, question: this.question }
@@ -368,7 +457,7 @@ export class Draft {
     this.scenario.start(null)
     if (this.title.question) this.name = ''
     this.rest = {}
-    this.chart = ''
+    this.chart = this.notes = ''
     this.refusal = null
     this.unplayable = {}
     // Remove axes of fields that this run does not have.
@@ -376,6 +465,7 @@ export class Draft {
       pathsOf([axis]).every((path) => this.field(path) ?? valueAt(run.scenario, path) !== undefined),
     )
     if (this.compare !== null && !this.has(this.compare)) this.compare = null
+    this.goal = goalAlong(this.goal, this.axes)
   }
 
   /** Requests an estimate after a short delay; returns a function that cancels or withdraws it. */

@@ -4,6 +4,7 @@ import { sweepsApi } from './api'
 import { asSweep, pathsOf } from './document'
 import { Draft } from './draft.svelte.js'
 import type { SweepField } from './fields'
+import { restoreDraft, saveDraft } from './savedDraft'
 
 it('a revised sweep keeps its title for more seeds, but not for another metric', () => {
   const base = { topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' }, duration_s: 9 }
@@ -122,4 +123,79 @@ it('the publications that probe a fault move with it, and other traffic stays', 
     warmup_s: 100,
   })
   expect(moved([], { publications: 'periodic' })).not.toHaveProperty('workload.start_s')
+})
+
+it('runs the JSON text that it shows, and nothing while that text cannot be read', () => {
+  const draft = copied([LOSS])
+  draft.json.text = JSON.stringify({ base: BASE, axes: [], repetitions: 7 })
+  expect([draft.runs, draft.ready]).toEqual([7, true])
+  for (const text of ['{"base": ', '{"base": {}}', JSON.stringify({ base: BASE, goal: { choose: 1 } })]) {
+    draft.json.text = text
+    expect([draft.json.text, draft.ready]).toEqual([text, false])
+  }
+  draft.repetitions = 8
+  expect([JSON.parse(draft.json.text).repetitions, draft.ready]).toEqual([8, true])
+})
+
+it('survives a reload, with its title and with text that cannot be read', () => {
+  const stored = new Map<string, string>()
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => stored.get(key),
+    setItem: (key: string, text: string) => stored.set(key, text),
+    removeItem: (key: string) => stored.delete(key),
+  })
+  const [before, after] = [copied([LOSS]), new Draft()]
+  before.name = 'Mine'
+  before.addGoal()
+  before.json.text = '{"half'
+  saveDraft(before)
+  restoreDraft(after)
+  vi.unstubAllGlobals()
+  expect(after.document).toEqual(before.document)
+  expect([after.json.text, after.unfolded]).toEqual(['{"half', 'json'])
+})
+
+it('keeps and edits the factor of a multiple', () => {
+  const [lease, forget] = ['protocol.params.lease_s', 'protocol.params.forget_s']
+  const zip = (values: number[], times: number) => [
+    {
+      zip: [
+        { path: lease, values },
+        { path: forget, times },
+      ],
+    },
+  ]
+  const draft = copied(zip([2, 4], 3))
+  expect(draft.runs).toBe(10)
+  draft.change({ path: lease, values: [1, 2, 4] })
+  expect(draft.document?.axes).toEqual(zip([1, 2, 4], 3))
+  draft.multiply(forget, 4)
+  expect(draft.document?.axes).toEqual(zip([1, 2, 4], 4))
+})
+
+it('gives a goal the seeds that it needs, and drops it with its choices', () => {
+  const draft = copied([LOSS])
+  draft.addGoal()
+  const goal = { minimise: 'bytes', bounds: [], choose: [LOSS.path] }
+  expect(draft.document).toMatchObject({ goal, repetitions: 10 })
+  draft.setGoal({ ...goal, bounds: [{ metric: 'healed_s', at_most: 15, share: 0.9 }] })
+  expect(draft.repetitions).toBe(25)
+  expect(draft.fragment).toContain('at_most.healed_s=15')
+  draft.remove(LOSS.path)
+  expect(draft.document).not.toHaveProperty('goal')
+})
+
+it('puts both conditions into one storm, whose axes follow it when the events change', () => {
+  const draft = new Draft()
+  const subscribe = { t: 4, do: 'subscribe', node: '1' }
+  draft.copyDocument(asSweep({ base: { ...BASE, events: [subscribe] }, axes: [], repetitions: 2 }))
+  draft.axes = ['link_flaps_per_s', 'churn_per_s'].map((name) => ({
+    path: `events.1.${name}`,
+    values: [0, 1],
+  }))
+  expect(draft.base?.events).toEqual([subscribe, { t: 4, do: 'storm', link_flaps_per_s: 0, churn_per_s: 0 }])
+  draft.scenario.eventless = true
+  expect(pathsOf(draft.axes)).toEqual(['events.0.link_flaps_per_s', 'events.0.churn_per_s'])
+  draft.axes = []
+  expect(draft.base?.events).toEqual([])
 })

@@ -2,10 +2,22 @@
 import { asProblem } from '../wire/api'
 import type { Job, Problem } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { hasEnded } from './progressSocket'
+
+const REFRESH_MS = 2000
 
 export class EarlierSweeps {
   jobs = $state.raw<Job[]>([])
   problem = $state.raw<Problem | null>(null)
+
+  /** It must be created by a component, because it follows unfinished sweeps until that component is gone. */
+  constructor() {
+    $effect(() => {
+      if (this.jobs.every(hasEnded)) return undefined
+      const timer = setInterval(() => document.hidden || void this.load(), REFRESH_MS)
+      return () => clearInterval(timer)
+    })
+  }
 
   async load(): Promise<void> {
     try {

@@ -263,6 +263,6 @@ it('varies the hello period around the timeout that automatic link selection has
   }).filter(({ path }) => path.startsWith('protocol.params.'))
   expect(timeout).toMatchObject({ base: 19.2, isAutomatic: true })
   expect(suggestedAxis(hello!)).toMatchObject({
-    zip: [{ values: [0.5, 1, 2, 4] }, { values: [9.6, 19.2, 38.4, 76.8] }],
+    zip: [{ values: [0.5, 1, 2, 4] }, { times: 19.2 }],
   })
 })

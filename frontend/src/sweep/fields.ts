@@ -13,6 +13,7 @@ import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
 import { applies } from '../setup/radio/ownMesh'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
+import { CHURN, CONDITIONS, conditionPath, isCalmStorm } from './conditions'
 import { eventText } from './questions/fault'
 
 /** A field of the document that can vary. */
@@ -39,6 +40,8 @@ export interface SweepField {
   listed?: Param
   /** The values that such a list starts with; missing: numbers around the base. */
   examples?: Value[]
+  /** It is one of the paper's two conditions, which any run can get. */
+  isCondition?: true
 }
 
 /** Fields that cannot vary: the sweep sets seeds, and a kind or a MAC decides which fields an object has. */
@@ -58,7 +61,7 @@ const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
 }
 
 /**
- * Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks, and
+ * Returns all fields of the scenario that a sweep can vary, the two conditions first. `networks` are the built-in networks, and
  * `nodes` are the ids of the scenario's nodes, if they are known. `automatic` has the values that the server has
  * chosen for the fields that `written` omits.
  */
@@ -78,6 +81,7 @@ export function fieldsToVary(
   const radio = radioOf(base)
   const radioModel = radioModels(schema).find(({ name }) => name === radio.kind)
   const busy = typeof base['workload'] === 'object' && base['workload'] !== null
+  const ready = conditions(base, schema, protocol)
   const all = [
     compositeField('topology', 'Network', networkOptions(written, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
@@ -102,7 +106,25 @@ export function fieldsToVary(
     ),
   ]
   const isAutomatic = (path: string): boolean => path in automatic && valueAt(written, path) === undefined
-  return all.map((field) => (isAutomatic(field.path) ? Object.assign(field, { isAutomatic: true }) : field))
+  return [...ready, ...all.filter(({ path }) => !ready.some((field) => field.path === path))].map((field) =>
+    isAutomatic(field.path) ? Object.assign(field, { isAutomatic: true }) : field,
+  )
+}
+
+const commandsOf = (schema: Schema): Variant[] => variants(schema, schema.properties?.['events']?.items)
+
+/** Returns the fields of unstable links and of subscription changes. The latter need subscriptions. */
+function conditions(base: Scenario, schema: Schema, protocol: Protocol | undefined): SweepField[] {
+  const hasSubscriptions =
+    protocol?.services.includes('unsubscribe') &&
+    (base['workload'] || base.events?.some((event) => event.do === 'subscribe'))
+  return (commandsOf(schema).find(({ name }) => name === 'storm')?.fields ?? [])
+    .filter(({ name }) => CONDITIONS.includes(name) && (name !== CHURN || hasSubscriptions))
+    .map((field): SweepField => {
+      const path = conditionPath(base, field.name)
+      const made = asVary(field, path, 'Unstable links and subscription changes', valueAt(base, path))
+      return { ...made, help: `${made.help} The rate applies to the whole network.`, isCondition: true }
+    })
 }
 
 /** Converts the schema fields under the path `at` to sweep fields, omitting those that cannot vary. */
@@ -234,9 +256,9 @@ function paramField(
 
 /** Returns the numeric fields of the scenario's events, such as their times. */
 function events(base: Scenario, schema: Schema): SweepField[] {
-  const commands = variants(schema, schema.properties?.['events']?.items)
+  const commands = commandsOf(schema)
   return (base.events ?? []).slice(0, MOST_EVENTS).flatMap((event, i) =>
-    (commands.find(({ name }) => name === event.do)?.fields ?? [])
+    (commands.find(({ name }) => name === event.do && !isCalmStorm(event))?.fields ?? [])
       .filter(
         ({ name, kind, optional }) => kind === 'number' && !NOT.has(name) && !(optional && !(name in event)),
       )

@@ -1,5 +1,6 @@
 /** Tests the axes that the sweep form proposes. */
 import { describe, expect, it } from 'vitest'
+import { plainAxes } from './document'
 import type { SweepField } from './fields'
 import { candidates, editable, inProportion, proposal } from './proposals'
 
@@ -27,13 +28,13 @@ describe('a duration parameter that other parameters are multiples of', () => {
     expect(proposal(lease, [])).toEqual({
       zip: [
         { path: lease.path, values: [5, 10, 20, 40] },
-        { path: FORGET, values: [12.5, 25, 50, 100] },
+        { path: FORGET, times: 2.5 },
       ],
     }))
 
   it('keeps those parameters in proportion when its axis is edited', () => {
     const edited = inProportion({ path: lease.path, from: 2, to: 6, step: 2 }, lease)
-    expect(edited).toMatchObject({ zip: [{ from: 2 }, { path: FORGET, values: [5, 10, 15] }] })
+    expect(plainAxes(edited)).toMatchObject([{ from: 2 }, { path: FORGET, values: [5, 10, 15] }])
     expect(editable(edited, lease)).toMatchObject({ path: lease.path, from: 2 })
   })
 

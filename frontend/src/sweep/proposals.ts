@@ -1,6 +1,7 @@
 /** Proposes the initial axis for a field, together with the parameters that must change with it. */
+import { USUAL_RATES } from './conditions'
 import type { Axis, ListAxis, Option, PlainAxis } from './document'
-import { isZip, lengthOf, plainAxes, valuesOf } from './document'
+import { isMultiple, isZip, plainAxes, valuesOf } from './document'
 import type { SweepField } from './fields'
 
 export const axisOfOptions = (path: string, options: readonly Option[]): ListAxis => ({
@@ -16,6 +17,7 @@ export function suggestedAxis(field: SweepField): Axis {
     const usual = options.filter((o) => o.usual)
     return axisOfOptions(path, usual.length > 1 ? usual : options)
   }
+  if (field.isCondition) return { path, values: USUAL_RATES }
   if (field.examples) return { path, values: field.examples }
   const fits = (x: number): boolean => x >= field.lo && x <= field.hi && !(field.open && x === field.lo)
   const now =
@@ -30,11 +32,10 @@ export function suggestedAxis(field: SweepField): Axis {
 /** Zips an axis with the parameters that are multiples of its field, so that they keep their proportion to it. */
 export function inProportion(axis: PlainAxis, { along, base }: Pick<SweepField, 'along' | 'base'>): Axis {
   if (!along.length || typeof base !== 'number' || base <= 0) return axis
-  const values = valuesOf(axis, lengthOf(axis)).map(Number)
-  const others = along.map((other): ListAxis => {
-    const longer = values.map((x) => Number(((x / base) * other.base).toPrecision(6)))
-    return { path: other.path, values: longer }
-  })
+  const others = along.map((other) => ({
+    path: other.path,
+    times: Number((other.base / base).toPrecision(6)),
+  }))
   return { zip: [axis, ...others] }
 }
 
@@ -44,9 +45,18 @@ export function inProportion(axis: PlainAxis, { along, base }: Pick<SweepField, 
  */
 export function editable(axis: Axis, field: Pick<SweepField, 'along'> | undefined): PlainAxis | null {
   if (!isZip(axis)) return axis
-  const [first, ...others] = plainAxes(axis)
-  const known = others.every(({ path }) => field?.along.some((other) => other.path === path))
+  const [first] = plainAxes(axis)
+  const known = axis.zip
+    .slice(1)
+    .every((member) => isMultiple(member) || field?.along.some((other) => other.path === member.path))
   return first && known ? first : null
+}
+
+/** Returns an axis with the values of `first`. Its multiples keep their factors. */
+export function withFirst(old: Axis, first: PlainAxis, field: SweepField | undefined): Axis {
+  const others = isZip(old) ? old.zip.slice(1) : []
+  if (others.length && others.every(isMultiple)) return { zip: [first, ...others] }
+  return field ? inProportion(first, field) : first
 }
 
 /** All values that a form may propose for a field. */

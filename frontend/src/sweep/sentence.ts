@@ -11,6 +11,7 @@ import { andList, count, plural } from '../util/format'
 import type { CatalogueEntry } from '../wire/messages.gen'
 import type { Schema } from '../wire/schema'
 import { sizeOf } from './compositeAxes'
+import { isCalmStorm } from './conditions'
 import { asPercent, dimensionsOf, withUnit } from './dimensions'
 import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
 import type { Axis, SweepDocument } from './document'
@@ -42,10 +43,15 @@ export interface Names {
 /** Returns whether an axis sets the field at `path`, or an object that contains it. */
 type Varies = (path: string) => boolean
 
+export const variesAlong =
+  (axes: readonly Axis[]): Varies =>
+  (path) =>
+    pathsOf(axes).some((own) => `${path}.`.startsWith(`${own}.`))
+
 export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
   const { axes, base, compare, repetitions } = document
   const paths = pathsOf(axes)
-  const varies: Varies = (path) => paths.some((own) => `${path}.`.startsWith(`${own}.`))
+  const varies = variesAlong(axes)
   const several = axes.filter((axis) => lengthOf(axis) !== 1)
   const failing = axes[failureAxisOf(document)?.index ?? -1]
   // A sweep over failures has a map for each protocol, and ranks nodes instead of protocols.
@@ -97,7 +103,8 @@ function nounOf(path: string, { fields }: Names): string {
   if (path === 'protocol.name') return 'protocol'
   const { title } = titleOfPath(path, fields)
   if (title.includes(':')) return `“${title}”`
-  return path.startsWith('events.') ? `an event’s ${inSentence(title)}` : inSentence(title)
+  const isCondition = fields.some((field) => field.path === path && field.isCondition)
+  return path.startsWith('events.') && !isCondition ? `an event’s ${inSentence(title)}` : inSentence(title)
 }
 
 /** The values of a longer axis are only counted. */
@@ -139,7 +146,7 @@ export const isOfFault = (base: Scenario | null, path: string): boolean =>
 function faultsText({ events = [], duration_s = Infinity }: Scenario, paths: readonly string[]): string {
   if (paths.includes('events')) return ''
   const end = paths.includes('duration_s') ? Infinity : duration_s
-  const faults = events.filter((e) => isFault(e) && (e.t ?? 0) < end)
+  const faults = events.filter((e) => isFault(e) && !isCalmStorm(e) && (e.t ?? 0) < end)
   const [fault] = faults
   if (!fault) return ''
   if (faults.length > 1) return plural(faults.length, 'fault')
@@ -158,7 +165,11 @@ function settingText(base: Scenario, varies: Varies, names: Names): string {
 
 const SIZES = ['n', 'rows', 'cols', 'Z', 'clients', 'groups', 'nodes']
 
-function networkText(base: Scenario, varies: Varies, { schema, networks }: Names): string {
+export function networkText(
+  base: Scenario,
+  varies: Varies,
+  { schema, networks }: Pick<Names, 'schema' | 'networks'>,
+): string {
   const { topology, name } = base
   if (varies('topology.kind') || varies('topology.name')) return 'these networks'
   if (topology.kind === 'builtin') return networkPhrase(base, 0)

@@ -2,8 +2,8 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import { exampleOf, shortAxis, parseAxis, parseValues, formatAxis } from '../axisText'
-  import { lengthOf } from '../document'
-  import type { PlainAxis } from '../document'
+  import { isMultiple, lengthOf, membersOf, plainAxes } from '../document'
+  import type { Axis, PlainAxis } from '../document'
   import type { Draft } from '../draft.svelte'
   import { choicesOf, titleOfPath } from '../fields'
   import { axisOfOptions } from '../proposals'
@@ -13,12 +13,13 @@
   interface Props {
     draft: Draft
     axis: PlainAxis
-    /** Axes that change in proportion. */
-    along?: readonly PlainAxis[]
+    /** The axis with the fields that change in proportion. */
+    whole: Axis
     /** The choices are shown at first. */
     unfolded?: boolean
   }
-  let { draft, axis, along = [], unfolded = false }: Props = $props()
+  let { draft, axis, whole, unfolded = false }: Props = $props()
+  const along = $derived(plainAxes(whole).slice(1))
   const field = $derived(draft.field(axis.path))
   const title = $derived(titleOfPath(axis.path, draft.fields))
   const choices = $derived(choicesOf(axis, field?.options ?? []))
@@ -105,8 +106,28 @@
       {lengthOf(axis)} values. Write {example}.
     </p>
   {/if}
-  {#each along as other (other.path)}
-    <p class="help">{titleOfPath(other.path, draft.fields).title} changes with it: {shortAxis(other, 40)}</p>
+  {#each along as other, i (i)}
+    {const member = $derived(membersOf(whole)[i + 1])}
+    {const name = $derived(titleOfPath(other.path, draft.fields).title)}
+    <p class="help">
+      {#if member && isMultiple(member)}
+        {name} is
+        <input
+          class="input factor"
+          type="number"
+          min="0"
+          step="any"
+          aria-label="{name} as a multiple of {title.title}"
+          value={member.times}
+          onchange={({ currentTarget: input }) => {
+            if (input.valueAsNumber > 0) draft.multiply(other.path, input.valueAsNumber)
+            else input.valueAsNumber = member.times
+          }}
+        />
+        times as much:
+      {:else}{name} changes with it:{/if}
+      {shortAxis(other, 40)}
+    </p>
   {/each}
   {#if overrules}<p class="help">These values replace the automatic value.</p>{/if}
   {#if isVaried && (open || compared)}
@@ -122,6 +143,12 @@
 </div>
 
 <style>
+  .factor {
+    display: inline-block;
+    width: 5em;
+    height: 26px;
+    padding: 0 4px;
+  }
   .axis {
     display: grid;
     grid-template-columns: minmax(0, 1fr) 26px;

@@ -1,24 +1,12 @@
 <!-- Edits the sweep as JSON, for settings that the form does not have. -->
 <script lang="ts">
-  import { readSweep } from '../document'
   import { draft } from '../draft.svelte'
 
-  let { onclose }: { onclose: () => void } = $props()
-  let text = $derived(JSON.stringify(draft.document, null, 1))
-  let wrong = $state('')
-
-  function apply(): void {
-    try {
-      draft.copyDocument(readSweep(text), 'From a JSON document')
-      onclose()
-    } catch (error) {
-      wrong = error instanceof Error ? error.message : 'it cannot be read'
-    }
-  }
+  const { json } = draft
 
   async function read(e: Event & { currentTarget: HTMLInputElement }): Promise<void> {
     const file = e.currentTarget.files?.[0]
-    if (file) text = await file.text()
+    if (file) json.text = await file.text()
   }
 </script>
 
@@ -28,14 +16,18 @@
     rows="16"
     spellcheck="false"
     aria-label="Sweep document"
-    bind:value={text}></textarea>
-  {#if wrong}<p class="help warned" role="alert">{wrong}</p>{/if}
+    aria-invalid={json.wrong !== ''}
+    bind:value={json.text}></textarea>
+  {#if json.wrong}<p class="help warned" role="alert">{json.wrong}</p>{/if}
   <div class="row">
-    <button type="button" class="outline" onclick={apply}>Use this</button>
     <label class="link file">
       Open a file<input type="file" class="aloud" accept=".json" onchange={read} />
     </label>
-    <button type="button" class="link" onclick={onclose}>Close</button>
+    {#if json.wrong}
+      <button type="button" class="link" onclick={() => json.discard()}>
+        Back to the last readable document
+      </button>
+    {/if}
   </div>
 </div>
 

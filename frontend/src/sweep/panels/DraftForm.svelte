@@ -6,7 +6,7 @@
   import { submit } from '../../util/forms'
   import { SEED } from '../../util/numberRange'
   import { dimensionsOf } from '../dimensions'
-  import { isZip, pathOf, pathsOf, plainAxes } from '../document'
+  import { isZip, pathOf, pathsOf } from '../document'
   import type { Axis } from '../document'
   import type { Draft } from '../draft.svelte'
   import { isOption, SEEDS, titleOfPath } from '../fields'
@@ -57,12 +57,7 @@
 
 {#snippet box(axis: Axis)}
   {const edited = $derived(draft.editable(axis))}
-  {#if edited}<AxisBox
-      {draft}
-      axis={edited}
-      unfolded={axis === own}
-      along={plainAxes(axis).slice(1)}
-    />{:else}
+  {#if edited}<AxisBox {draft} axis={edited} unfolded={axis === own} whole={axis} />{:else}
     <div class="box">
       <span>
         {#if draft.failureAxis?.path === pathOf(axis)}

@@ -1,4 +1,9 @@
 <!-- Shows the page for a new sweep: the cards of the start page, or a question that is ready to run. -->
+<script lang="ts" module>
+  /** Whether the form has been shown since the web UI was loaded, so that the draft is newer than the saved draft. */
+  let isVisited = false
+</script>
+
 <script lang="ts">
   import './start.css'
   import { untrack } from 'svelte'
@@ -14,6 +19,7 @@
   import { draft } from '../draft.svelte'
   import { EarlierSweeps } from '../earlierSweeps.svelte'
   import { sweepKey } from '../key.svelte'
+  import { restoreDraft } from '../savedDraft'
   import DraftQuestion from './DraftQuestion.svelte'
   import PaperSweeps from './PaperSweeps.svelte'
   import PreparedSweeps from './PreparedSweeps.svelte'
@@ -51,7 +57,11 @@
   )
   sweepPage.title = 'New sweep'
   // A history entry that was left with the form unfolded shows the form again.
-  if (sweepPage.chart === 'form') draft.editing = true
+  if (sweepPage.chart === 'form') {
+    if (!isVisited) restoreDraft(draft)
+    draft.editing = true
+  }
+  $effect(() => void (isVisited ||= draft.editing))
   // The server would not run the edited code, so the form cannot ask about it.
   $effect.pre(() => {
     if (draft.editing && run.edited && draft.scenario.ofThisRun) draft.editing = false

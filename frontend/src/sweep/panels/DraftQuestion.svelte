@@ -4,8 +4,10 @@
   import { sweepPage } from '../../state/sweepPage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
+  import { saveDraft } from '../savedDraft'
   import DocumentText from './DocumentText.svelte'
   import DraftForm from './DraftForm.svelte'
+  import DraftGoal from './DraftGoal.svelte'
   import FieldList from './FieldList.svelte'
   import RunOffer from './RunOffer.svelte'
   import Sentence from './Sentence.svelte'
@@ -15,9 +17,11 @@
   // A draft without an axis begins with the list of what can vary.
   if (!draft.axes.length) draft.unfolded ??= 'form'
 
+  $effect(() => saveDraft(draft))
+
   async function run(): Promise<void> {
     const job = await draft.start()
-    if (job) sweepPage.open(job.id, draft.chart)
+    if (job) sweepPage.open(job.id, draft.fragment)
   }
 
   /** Characters that would hide or reorder the title of a copied sweep. */
@@ -54,6 +58,8 @@
     metric={draft.measured[0] ?? 'all_transmissions'}
     onmeasure={(name) => draft.lead(name)}
   />
+  <DraftGoal {draft} />
+  {#if draft.notes}<p class="help">{draft.notes}</p>{/if}
   {#if draft.metricNote}<p class="help">{draft.metricNote}</p>{/if}
   <UntunedNote document={draft.document} />
   {@render children?.()}
@@ -63,7 +69,7 @@
     {@render fold('json', 'Edit as JSON')}
   </div>
   {#if draft.unfolded === 'json'}
-    <DocumentText onclose={() => (draft.unfolded = null)} />
+    <DocumentText />
   {:else if draft.unfolded === 'form'}
     <div class="form">
       <DraftForm {draft} onsubmit={() => void run()} />

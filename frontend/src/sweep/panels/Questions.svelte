@@ -11,6 +11,7 @@
   import { draft } from '../draft.svelte'
   import { Launcher } from '../launcher.svelte'
   import { answerTo, rememberSweep } from '../questions/answered'
+  import { CHOICE_QUESTION, choiceQuestion } from '../questions/choice'
   import { failureQuestion, whyNoFailures } from '../questions/failure'
   import { illustrationOf } from '../questions/illustration'
   import { KnownTimes } from '../questions/knownTimes.svelte'
@@ -59,6 +60,7 @@
       const noFailures = whyNoFailures(whole)
       return {
         questions: questionsAbout(whole),
+        choice: choiceQuestion(whole),
         noFailures,
         failure: noFailures ? null : failureQuestion(whole),
       }
@@ -84,6 +86,12 @@
     for (const document of built.missing)
       times.fetch(document).catch((error: unknown) => (problem = asProblem(error)))
   })
+
+  /** The question takes long, and its values are a guess, so it opens in the form. */
+  function choose({ document, notes }: Question): void {
+    draft.copyDocument(document, 'A ready question')
+    draft.notes = notes.join(' ')
+  }
 
   const ask = ({ document }: Question): Promise<void> =>
     launcher.start(document.name, async () => {
@@ -125,14 +133,17 @@
           />
         {/each}
       </ul>
-      <button class="final" onclick={() => draft.openOwn()}>
-        <Icon name="plus" small /><b>Your own question</b>
-        <span class="sentence" aria-hidden="true">
-          {#each [['Compare', 'anything'], ['by', 'any measure'], ['with', 'many seeds']] as [word, choice]}
-            <span>{word}<span class="choice">{choice}<Icon name="chevron" small /></span></span>
-          {/each}
-        </span>
-      </button>
+      <div class="own">
+        {#if ready?.choice}
+          {const choice = $derived(ready.choice)}
+          <button class="final" title={choice.varies} onclick={() => choose(choice)}>
+            <Icon name="plus" small /><b>{CHOICE_QUESTION}</b>
+          </button>
+        {/if}
+        <button class="final" onclick={() => draft.openOwn()}>
+          <Icon name="plus" small /><b>Your own question</b>
+        </button>
+      </div>
     </div>
     {#if noFailures}<p class="mute">“{FAILURE_QUESTION}” is not offered, because {noFailures}.</p>{/if}
   </section>
@@ -140,26 +151,22 @@
 
 <style>
   b {
-    margin-right: 8px;
     font-weight: 600;
   }
   .final:hover b {
     color: var(--ink-2);
   }
-  span {
+  .own {
     display: flex;
-    align-items: center;
-    gap: 6px;
   }
-  .sentence {
-    flex-wrap: wrap;
-    color: var(--ink-2);
-    font-size: 0.93em;
+  .own > button.final {
+    flex-wrap: nowrap;
+    line-height: 1.25;
   }
-  .choice {
-    gap: 4px;
-    padding: 3px 7px 3px 10px;
-    border-radius: var(--r2);
-    background: color-mix(in srgb, var(--ink) 6%, transparent);
+  .own > button + button {
+    border-left: 1px solid var(--line);
+  }
+  .own :global(.ic) {
+    flex: none;
   }
 </style>

@@ -8,6 +8,7 @@
   import type { Job } from '../../wire/messages.gen'
   import type { EarlierSweeps } from '../earlierSweeps.svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
+  import SavedSubject from './SavedSubject.svelte'
   import StateSign from './StateSign.svelte'
 
   let { earlier, columns }: { earlier: EarlierSweeps; columns: number } = $props()
@@ -15,11 +16,9 @@
   /** Id of the sweep whose deletion must be confirmed. */
   let doomed = $state('')
 
-  /** Asks for confirmation on the first click, and deletes the sweep on the second. */
-  function remove(id: string): void {
-    if (doomed === id) void earlier.remove(id)
-    else doomed = id
-  }
+  /** Whether another sweep has the same title, so that the card must say more. */
+  const hasNamesake = ({ id, name }: Job): boolean =>
+    earlier.jobs.some((other) => other.name === name && other.id !== id)
 
   const when = (iso: string): string =>
     new Date(iso).toLocaleString('en-GB', {
@@ -50,16 +49,23 @@
             </h3>
             {#if job.yours}
               <button
-                class={['delete', doomed === job.id ? 'outline' : 'icon']}
+                class="delete icon"
                 aria-label="Delete {job.name}"
-                onclick={() => remove(job.id)}
-                onblur={() => (doomed = '')}
+                aria-expanded={doomed === job.id}
+                onclick={() => (doomed = doomed === job.id ? '' : job.id)}
               >
-                {#if doomed === job.id}Delete{:else}<Icon name="close" small />{/if}
+                <Icon name="close" small />
               </button>
             {/if}
           </div>
-          <p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>
+          {#if hasNamesake(job)}<SavedSubject id={job.id} />{/if}
+          <!-- The confirmation is away from the ×, so that a double click deletes nothing. -->
+          {#if doomed === job.id}
+            <p class="confirm">
+              <button class="link warned" onclick={() => void earlier.remove(job.id)}>Delete for good</button>
+              <button class="link" onclick={() => (doomed = '')}>Keep</button>
+            </p>
+          {:else}<p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>{/if}
           {#if job.outdated}<p>Engine {job.engine}</p>{/if}
         </CardFrame>
       {/snippet}
@@ -79,6 +85,12 @@
     flex: none;
     height: 28px;
     margin: -4px -7px 0 0;
+  }
+  .confirm {
+    position: relative;
+    display: flex;
+    gap: 16px;
+    width: fit-content;
   }
   .icon {
     width: 28px;

@@ -22,10 +22,12 @@ const SHARED_ROLES = ['root', 'channels']
 /**
  * The run's own protocol first. In a comparison the compared protocols follow; otherwise a relative and a protocol of
  * another kind do, with their default parameters, the same root and as many channels. All of them can carry the traffic of the run.
+ * With `rivals`, those protocols follow in any case, and no others.
  */
 export function contendersOf(
   { scenario, radio, protocol, protocols }: Situation,
   own: Scenario['protocol'],
+  rivals?: readonly string[],
 ): Contender[] {
   const able = protocols.filter((p) => publishes(p) && (p.by_content || !usesContent(scenario, protocol)))
   const named = (name: string): Protocol[] => able.filter((p) => p.name === name)
@@ -52,8 +54,9 @@ export function contendersOf(
   const compares = chosen.length > 1 && chosen.some((c) => c.protocol.stabilises)
   const relative = able.find((p) => p.family === protocol.family && p.stabilises && p.name !== protocol.name)
   const preferred = [relative?.name ?? '', ...USUAL].flatMap(named)
-  for (const other of compares ? [] : [...preferred, ...able.filter((p) => p.stabilises)]) {
-    const enough = chosen.length >= CONTENDERS && chosen.some((c) => c.protocol.stabilises)
+  const usual = compares ? [] : [...preferred, ...able.filter((p) => p.stabilises)]
+  for (const other of rivals?.flatMap(named) ?? usual) {
+    const enough = !rivals && chosen.length >= CONTENDERS && chosen.some((c) => c.protocol.stabilises)
     if (enough || chosen.some((c) => c.protocol.name === other.name)) continue
     chosen.push({ protocol: other, value: { name: other.name, params: inherited(other) } })
   }

@@ -1,0 +1,40 @@
+/** Proposes a goal for the axes of a draft, and keeps the two consistent. */
+import type { SweepGoal } from '../wire/messages.gen'
+import { lengthOf, pathOf } from './document'
+import type { Axis } from './document'
+import { DELIVERS_ENOUGH, withMetric } from './goal/goal'
+import type { Measure } from './measures'
+
+/** With fewer seeds, most cells of a map stay open. */
+export const MAP_SEEDS = 10
+/** The one-sided 95 % quantile of the normal distribution. */
+const Z = 1.6449
+
+/** Returns the paths of the axes among whose values a goal can choose. */
+export const choosable = (axes: readonly Axis[]): string[] =>
+  axes.filter((axis) => lengthOf(axis) > 1).map(pathOf)
+
+/** Returns a goal that chooses along the `preferred` axis, or else among the protocols, or else along the first axis. */
+export function firstGoal(
+  axes: readonly Axis[],
+  preferred: string | null,
+  measure: Measure,
+  delivers: boolean,
+): SweepGoal {
+  const paths = choosable(axes)
+  const choice = [preferred, 'protocol', ...paths].find((path) => path !== null && paths.includes(path))
+  return withMetric({ bounds: delivers ? [DELIVERS_ENOUGH] : [], choose: choice ? [choice] : [] }, measure)
+}
+
+/** Returns the goal without the choices that have no axis, or null if no choice remains. */
+export function goalAlong(goal: SweepGoal | null, axes: readonly Axis[]): SweepGoal | null {
+  const choose = goal?.choose.filter((path) => axes.some((axis) => pathOf(axis) === path)) ?? []
+  return goal && choose.length ? { ...goal, choose } : null
+}
+
+/** Returns the seeds that a goal needs. If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²). */
+export const seedsForGoal = ({ bounds }: SweepGoal): number =>
+  Math.max(
+    MAP_SEEDS,
+    ...bounds.map(({ share }) => (share && share < 1 ? Math.ceil((Z * Z * share) / (1 - share)) : 0)),
+  )

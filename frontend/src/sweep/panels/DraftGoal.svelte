@@ -1,0 +1,53 @@
+<!-- Shows the goal of a draft as a sentence, or the button that adds a goal. -->
+<script lang="ts">
+  import { tick } from 'svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { dimensionsOf } from '../dimensions'
+  import type { Draft } from '../draft.svelte'
+  import { choosable } from '../draftGoal'
+  import { titleOfPath } from '../fields'
+  import GoalSentence from '../goal/GoalSentence.svelte'
+  import { measuresOf, protocolsOnAxes } from '../measures'
+
+  let { draft }: { draft: Draft } = $props()
+  const { goal, axes, protocols } = $derived(draft)
+  let root = $state<HTMLElement>()
+
+  /** The button that was pressed is gone, so the first of the new buttons takes the focus. */
+  async function toggle(): Promise<void> {
+    if (goal) draft.setGoal(null)
+    else draft.addGoal()
+    await tick()
+    root?.querySelector('button')?.focus()
+  }
+</script>
+
+{#if goal || choosable(axes).length}
+  <div class="goal" bind:this={root}>
+    {#if goal}
+      <GoalSentence
+        {goal}
+        dims={dimensionsOf(axes, (path) => titleOfPath(path, draft.fields), protocols)}
+        measures={measuresOf(draft.protocol, draft.measurable, protocolsOnAxes(axes, protocols))}
+        onchange={(changed) => draft.setGoal(changed)}
+      />
+      <button class="icon" aria-label="Remove the goal" title="Remove the goal" onclick={toggle}>
+        <Icon name="close" small />
+      </button>
+    {:else}
+      <button class="ghost" onclick={toggle}><Icon name="plus" small />Add a goal</button>
+      <span class="mute">A map then shows which choice wins where.</span>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .goal {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .goal > button {
+    flex: none;
+  }
+</style>
