@@ -40,6 +40,8 @@ class OwnMesh(ABC):
     """Whether the powers follow from the signals of listed links, so that positions are only a drawing."""
     measured_dbm: float | None = None
     """The power at which the signals were measured, if the file leaves it open for any node."""
+    is_needed = True
+    """Whether any link or node has values of its own. Otherwise the radio alone gives the same powers."""
 
     def __init__(self, radio: Propagation, topology: Source, seed: int) -> None:
         self.radio, self.topology, self.seed = radio, topology, seed
@@ -257,13 +259,12 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
     latest: list[OwnMesh] = radio.latest_mesh
     for mesh in latest:
         if mesh.radio is radio and mesh.topology is topology and mesh.seed == seed:
-            return mesh
+            return mesh if mesh.is_needed else None
     _check_usable(topology, used := used_fields(radio, topology))
     if isinstance(topology, Explicit) and used[0] in SIGNALS:
         mesh = _Measured(radio, topology, seed)
     else:
         mesh = Modelled(radio, topology, seed)
-        if not any(map(mesh.sites.has, used)):
-            return None
+        mesh.is_needed = any(map(mesh.sites.has, used))
     latest[:] = [mesh]
-    return mesh
+    return mesh if mesh.is_needed else None

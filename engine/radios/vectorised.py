@@ -11,7 +11,7 @@ import numpy as np
 
 from engine.core.errors import ScenarioError
 from engine.core.medium.gains import Gains
-from engine.core.medium.medium import DECAY_STEPS
+from engine.core.medium.medium import DECAY, DECAY_STEPS
 from engine.core.portable_math import LN2_HIGH, LN2_LOW, LN10
 
 Array: TypeAlias = Any
@@ -19,6 +19,7 @@ Array: TypeAlias = Any
 
 SQRT_PI, SQRT_2, SQRT_2_PI = (np.sqrt(x) for x in (np.pi, 2.0, 2.0 * np.pi))
 LOWEST = 0.7071067811865476
+DECAY_TABLE = np.array(DECAY)
 TERMS_PER_CHECK = 4
 BLOCK_NODES, BLOCK_PAIRS = 64, 1 << 19
 """`pairs_within` takes this many nodes at once, or fewer if it might otherwise compare more pairs than this."""
@@ -103,12 +104,12 @@ def normal(p: Array) -> Array:
     return np.where(is_lower_half, -x, x)
 
 
-def survival(decay: Array, hazard: Array) -> Array:
-    """Return exp(-hazard) for each hazard below MAX_HAZARD, using the table `decay` like `medium.survival`."""
+def survival(hazard: Array) -> Array:
+    """Return exp(-hazard) for each hazard below MAX_HAZARD, using the table DECAY like `medium.survival`."""
     # The table gives exp(-k / DECAY_STEPS), and a Taylor polynomial gives exp(-r) for the remainder r.
     k = (hazard * DECAY_STEPS).astype(np.int64)
     r = hazard - k / DECAY_STEPS
-    return decay[k] * (1.0 - r * (1.0 - r * (0.5 - r * (1.0 / 6.0 - r / 24.0))))
+    return DECAY_TABLE[k] * (1.0 - r * (1.0 - r * (0.5 - r * (1.0 / 6.0 - r / 24.0))))
 
 
 def milliwatts(dbm: Array) -> Array:

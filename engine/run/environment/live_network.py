@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Container, Mapping, Sequence
 from functools import cached_property
+from itertools import chain
 from typing import Any
 
 from engine.networks.distance import is_within
@@ -101,6 +103,11 @@ class LiveNetwork:
             rows[a].append(b)
             rows[b].append(a)
         return [sorted(row) for row in rows]
+
+    def degrees(self) -> list[int]:
+        """Return each node's number of radio neighbours."""
+        ends = Counter(chain.from_iterable(self.links))
+        return [ends[v] for v in range(len(self.ids))]
 
     def neighbours(self) -> list[list[int]]:
         """Return each node's direct neighbours: its radio neighbours, and its router or its clients."""

@@ -6,7 +6,7 @@ all nodes is called every time, unless it is `cached`. Messages on their way do 
 
 from collections import namedtuple
 from collections.abc import Collection, Sequence
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from operator import add
 from typing import Any
 
@@ -34,7 +34,7 @@ class Legitimacy:
         self.good_links: Sequence[Sequence[int]] | None = None  # as in `Truth`; the simulation sets it
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
         self._judged = [(layer, layer.judge) for layer in spec.judged if layer.judge is not None]
-        self._rows = [_Rows(spec, layer, judge) for layer, judge in self._judged]
+        self._spec = spec
         # For the layers whose judges allow it, only the subscription filters that have changed are judged again.
         self._by_filter = {
             k: ByFilter(layer, judge.everywhere)
@@ -46,6 +46,11 @@ class Legitimacy:
         # Some judges add a ground truth of their own to the common ground truth about the network.
         keys_with_truth = [layer.key for layer, judge in self._judged if judge.truth is not None]
         self._shape = _shape(*keys_with_truth)
+
+    @cached_property
+    def _rows(self) -> list["_Rows"]:
+        """The fields that each judge reads. Finding them takes time, and compiled judges do not need them."""
+        return [_Rows(self._spec, layer, judge) for layer, judge in self._judged]
 
     def network_changed(self) -> None:
         """Discard the ground truth, because a node or link has failed, recovered or been added."""

@@ -140,7 +140,7 @@ class Setup:
     def check_memory(self, *, compiled: bool) -> None:
         """Raises ScenarioError if the run would need too much memory."""
         reused = None if self.movement is None else self.movement.slots
-        degrees = list(map(len, self.network.peers() if reused is None else reused.peers))
+        degrees = self.network.degrees() if reused is None else list(map(len, reused.peers))
         commands = [*self.schedule.planned, *self.scenario.events]
         parts = parts_of(commands, compiled=compiled, medium=self.scenario.radio.constant_delay_s is None)
         check_memory(

@@ -253,18 +253,18 @@ class CompiledSimulation(Simulation):
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         """Return the messages of these kinds that are in flight, queued or delayed, decoded from the engine's arrays."""
-        sim, wanted = self.sim, list(kinds)
+        sim, wanted = self.sim, np.array(list(kinds), np.int64)
         net, counters = sim.net, sim.k
         # Frames in flight are in a ring buffer, and all other messages are in the table `local`.
         frames = net.frame[np.arange(counters[kernel.HEAD], counters[kernel.TAIL]) & (len(net.frame_t) - 1)]
-        queued = np.isin(net.local[:, kernel.E_KIND], wanted)  # also the frames of a shared medium
+        queued = (net.local[:, kernel.E_KIND, None] == wanted).any(1)  # also the frames of a shared medium
         # Leave out the free rows, and the messages that a node lost when it crashed.
         queued[net.free[: counters[kernel.FREE]] - counters[kernel.TIMERS]] = False
         discarded = (
             net.due[counters[kernel.TIMERS] :, kernel.D_SEQ] < net.crash_seq[net.local[:, kernel.E_NODE]]
         )
         queued[discarded & (net.local[:, kernel.E_SLOT] != FRAME_DUE)] = False
-        frames = frames[np.isin(frames[:, kernel.F_KIND], wanted)]
+        frames = frames[(frames[:, kernel.F_KIND, None] == wanted).any(1)]
         # Reduce each row to (message kind, field values), and rebuild the message from it. A list field is left empty.
         rows = [(row[kernel.F_KIND], row[kernel.F_FIELDS :]) for row in frames.tolist()]
         rows += [(row[kernel.E_KIND], row[kernel.E_SIZE + 1 :]) for row in net.local[queued].tolist()]

@@ -1,6 +1,8 @@
 """Tests that the radio functions for arrays give bit-identical results to the functions for single numbers."""
 
 from collections.abc import Callable
+from itertools import combinations
+from math import dist
 from typing import Any
 
 import numpy as np
@@ -56,3 +58,13 @@ def test_vectorised_power_and_link_quality_equal_the_scalar_results(given: dict[
     assert 0.0 in qualities
     assert any(0.0 < quality < 1.0 for quality in qualities)
     assert radio.mean_powers(7, positions, []) == radio.qualities([]) == []
+
+
+@pytest.mark.parametrize("nodes", [range(150), range(3, 150, 7), range(0)], ids=["all", "some", "none"])
+def test_the_search_by_blocks_finds_each_close_pair_exactly_once(nodes: range) -> None:
+    x, y, z = DRAWN[:450].reshape(3, 150) * [[400], [100], [10]]
+    a, b = vectorised.pairs_within(x, y, z, 30.0, np.array(nodes, np.int64), 1e6)
+    points = list(zip(x, y, z, strict=True))
+    close = [(v, w) for v, w in combinations(range(150), 2) if dist(points[v], points[w]) <= 30.0]
+    found = sorted((min(pair), max(pair)) for pair in zip(a.tolist(), b.tolist(), strict=True))
+    assert found == [(v, w) for v, w in close if v in nodes or w in nodes]

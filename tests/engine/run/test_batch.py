@@ -7,7 +7,9 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.run.batch import play_one, run_batch, varied
+from engine.run.batch import play_one, results, run_batch, varied
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.metrics import METRICS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -160,3 +162,15 @@ def test_a_multi_threaded_batch_reports_its_progress_in_increasing_order() -> No
     base = {**BASE, "events": [], "duration_s": 1.0}
     run_batch(base, RUNS[:4], threads=2, engine="interpreted", on_progress=report)
     assert reported == [1, 2, 3, 4]
+
+
+def test_a_metric_that_is_computed_alone_has_the_value_that_it_has_among_all_metrics():
+    workload = {"publishers": 2, "subscribers": 2, "rate_per_s": 1, "start_s": 15}
+    document = {"version": 1, "topology": {"kind": "line", "n": 4}, "workload": workload, "duration_s": 20}
+    run = Run(load_scenario(document | {"protocol": {"name": "psvr"}}))
+    run.advance(20.0)
+    whole = with_ratios(results(run, [*(metric.name for metric in METRICS), "delay_s.p95"]))
+    assert whole["delivered"] > 0
+    for name, value in whole.items():
+        assert with_ratios(results(run, [name], only=True))[name] == value, name
+    assert "bytes" not in results(run, ["delivery_ratio"], only=True)
