@@ -110,7 +110,7 @@ class Pooled(Flat):
 
     def __init__(self, pool: Pool, name: str) -> None:
         self.pool, self.name, self.offsets = pool, name, ()
-        self._first_byte: int = pool.records.dtype.fields[name][1]
+        self._first_byte = self.data.ctypes.data - pool.addresses[0]
         self._numba_type_ = SparseTable(from_dtype(self.data.dtype), pool.records.itemsize)
 
     @property

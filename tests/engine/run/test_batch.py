@@ -164,6 +164,7 @@ def test_a_multi_threaded_batch_reports_its_progress_in_increasing_order() -> No
     assert reported == [1, 2, 3, 4]
 
 
+@pytest.mark.slow
 def test_a_metric_that_is_computed_alone_has_the_value_that_it_has_among_all_metrics():
     workload = {"publishers": 2, "subscribers": 2, "rate_per_s": 1, "start_s": 15}
     document = {"version": 1, "topology": {"kind": "line", "n": 4}, "workload": workload, "duration_s": 20}
