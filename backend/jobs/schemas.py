@@ -96,6 +96,7 @@ class SweepAutomatic(BaseModel):
     """What Ringcast will choose for the settings that a sweep omits, judged by a few of its runs."""
 
     values: AutomaticRanges
+    ignored: dict[str, str] = Field(description="by path, the settings that no run uses, each with the cause")
 
 
 class SweepSpread(BaseModel):

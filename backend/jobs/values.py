@@ -13,6 +13,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
 from engine.sweeps.checks import sampled_points
 from engine.sweeps.forecast import foreseen_values
+from engine.sweeps.unused_axes import unused_in
 
 TIME_S = 3.0
 """The CPU time allowed for trying values. The values that remain after it are not tried."""
@@ -20,7 +21,7 @@ MOST_VALUES = 1_000
 
 
 def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutomatic:
-    """Return the automatic values of a few runs. Raises ScenarioError."""
+    """Return the automatic values of a few runs, and the settings that the runs ignore. Raises ScenarioError."""
     sweep = load_sweep(document, checked=True)
     for point in sampled_points(sweep):
         scenario = sweep.as_written(point * sweep.repetitions)
@@ -29,7 +30,7 @@ def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutoma
         except ScenarioError:  # the estimate reports it
             continue
         check_nodes(scenario, settings)
-    return SweepAutomatic(values=foreseen_values(sweep))
+    return SweepAutomatic(values=foreseen_values(sweep), ignored=unused_in(sweep))
 
 
 def try_values(document: Mapping[str, Any], path: str, settings: Settings) -> SweepValues:

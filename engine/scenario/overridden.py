@@ -16,7 +16,7 @@ from engine.radios.own_mesh import has_all_powers, used_fields, uses_signals
 from engine.radios.propagation import Propagation
 from engine.scenario.scenario import Scenario
 
-_OF_POSITIONS = ("path_loss_db", "exponent", "shadowing_db")
+OF_POSITIONS = ("path_loss_db", "exponent", "shadowing_db")
 """The settings that turn positions into signals."""
 
 
@@ -42,14 +42,13 @@ def overridden(scenario: Scenario, radio: Propagation) -> Iterator[Ignored]:
     sites, has_power = scenario.sites(), _is_set(radio, "tx_dbm")
     if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
         return
-    ids = _ids(scenario)
-    if has_power and all(sites.has_own_power(node) for node in ids):
+    if has_power and have_own_powers(scenario):
         yield Ignored(
             "radio-power",
             f"{titled('radio.tx_dbm')} has no effect, because every node has its own {titled('tx_dbm')}. "
             f'To change the power of all nodes, end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
         )
-    if replaced := sites.replaced(ids, [key for key in used if key not in SIGNALS]):
+    if replaced := sites.replaced(_ids(scenario), [key for key in used if key not in SIGNALS]):
         (k, field), more = replaced[0], f" (and {len(replaced) - 1:,} more)" if replaced[1:] else ""
         yield Ignored(
             "node-settings",
@@ -58,8 +57,14 @@ def overridden(scenario: Scenario, radio: Propagation) -> Iterator[Ignored]:
         )
 
 
+def have_own_powers(scenario: Scenario) -> bool:
+    """Return whether every node has its own power, which replaces the radio's. Raises ScenarioError."""
+    sites = scenario.sites()
+    return sites.has("tx_dbm") and all(sites.has_own_power(node) for node in _ids(scenario))
+
+
 def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
-    if paths := [titled(f"radio.{name}") for name in _OF_POSITIONS if _is_set(radio, name)]:
+    if paths := [titled(f"radio.{name}") for name in OF_POSITIONS if _is_set(radio, name)]:
         yield Ignored(
             "path-loss",
             f"The links' signals replace the model of path loss, so the run ignores {enumerated(paths)}. "
@@ -81,16 +86,20 @@ def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
         )
 
 
-def _is_preset_replaced(radio: LoRa) -> bool:
-    """Return whether the modulation is not the preset's, and owes nothing to it. MeshCore's preset adds its preamble."""
-    if not _is_set(radio, "preset") or None in (
-        radio.spreading_factor,
-        radio.bandwidth_hz,
-        radio.coding_rate,
-    ):
-        return False
+def owes_nothing_to_preset(radio: LoRa) -> bool:
+    """Return whether other settings replace all values of the preset. MeshCore's preset adds its preamble."""
     without_preset = radio.model_copy(update={"preset": LoRa.model_fields["preset"].default})
-    return without_preset.modulation == radio.modulation != LoRa(kind="lora", preset=radio.preset).modulation
+    is_given = None not in (radio.spreading_factor, radio.bandwidth_hz, radio.coding_rate)
+    return is_given and without_preset.modulation == radio.modulation
+
+
+def _is_preset_replaced(radio: LoRa) -> bool:
+    """Return whether the modulation is not that of the written preset, and owes nothing to it."""
+    return (
+        _is_set(radio, "preset")
+        and owes_nothing_to_preset(radio)
+        and radio.modulation != LoRa(kind="lora", preset=radio.preset).modulation
+    )
 
 
 def _is_set(radio: Propagation, name: str) -> bool:

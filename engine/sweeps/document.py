@@ -24,6 +24,7 @@ from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Z
 from engine.sweeps.goal import MetricName, SweepGoal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import MOST_METRICS
+from engine.sweeps.unused_axes import check_axes_are_used
 
 
 class SweepDocument(Part):
@@ -143,6 +144,7 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
         paths = [c.path for c in sweep.columns]
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
     checks.check(sweep)
+    check_axes_are_used(sweep)
     for spec in sweep.protocols:
         if sweep.method == "compiled" and not spec.nodes.can_compile:
             problem = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"

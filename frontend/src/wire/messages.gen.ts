@@ -3159,6 +3159,8 @@ export interface SubscriberGroup {
 export interface SweepAutomatic {
   /** by path: the only automatic value, the ends of a range of numbers, or several other values */
   values: Record<string, unknown[]>;
+  /** by path, the settings that no run uses, each with the cause */
+  ignored: Record<string, string>;
 }
 
 /** What a user should know before starting a sweep on this server. */

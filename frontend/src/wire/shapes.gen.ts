@@ -500,7 +500,7 @@ export const SHAPES = {
 
   SubscriberGroup: {"state": {"is": ["arrived", "on-its-way", "kept", "missed", "out-of-reach", "switched-off"]}, "expected": "boolean", "ids": {"list": "string"}},
 
-  SweepAutomatic: {"values": {"map": {"list": "unknown"}}},
+  SweepAutomatic: {"values": {"map": {"list": "unknown"}}, "ignored": {"map": "string"}},
 
   SweepAvailability: {"refusal": {"any": ["string", "null"]}, "warning": {"any": ["string", "null"]}, "needs_key": "boolean"},
 

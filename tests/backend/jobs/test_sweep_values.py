@@ -67,7 +67,9 @@ def test_asking_for_the_values_of_an_unknown_axis_gives_422(server: Serving) -> 
 def test_the_automatic_values_of_a_sweep_are_listed_with_their_ranges(server: Serving) -> None:
     base = {"version": 1, "topology": {"kind": "line"}, "protocol": {"name": "flooding"}, "workload": {}}
     document = {"version": 1, "base": base, "axes": [{"path": "topology.n", "values": [3, 21]}]}
-    values = server.http.post("/api/sweeps/automatic", json=document).json()["values"]
+    answer = server.http.post("/api/sweeps/automatic", json=document).json()
+    assert {"radio.worst_delay_s", "topology.link_m"} <= answer["ignored"].keys()
+    values = answer["values"]
     # The start is 30 periods and 1.8 more for each hop from the centre, rounded up to tens.
     assert (values["workload.start_s"], values["duration_s"]) == ([40, 50], [340, 350])
     assert values["radio.kind"] == ["ideal"]

@@ -104,9 +104,9 @@ def test_a_setting_that_no_node_uses_is_named(document, subjects):
     assert [*warned(document)] == subjects
 
 
-def test_a_sweep_over_the_power_runs_and_its_rows_warn():
+def test_a_stored_sweep_over_the_power_runs_and_its_rows_warn():
     axes = [{"path": "radio.tx_dbm", "values": [22, 2]}]
-    sweep = load_sweep({"version": 1, "base": mesh(POWERED), "axes": axes, "repetitions": 1})
+    sweep = load_sweep({"version": 1, "base": mesh(POWERED), "axes": axes, "repetitions": 1}, checked=True)
     usual, other = map(Player(sweep).row, range(2))
     assert (usual["error"], other["error"]) == (None, None)
     assert "ignored-data" not in (usual["warnings_by_kind"] or "")

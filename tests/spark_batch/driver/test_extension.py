@@ -336,7 +336,8 @@ def test_a_visitor_gets_a_copy_of_a_sweep_that_another_visitor_has_cancelled(
         assert post("", "b", json=DOCUMENT) == (f"{first}-2", "queued", True)
         assert post("", "c", json=DOCUMENT) == (f"{first}-2", "queued", False)
         assert server.http.get(f"/api/sweeps/{first}").json()["state"] == "cancelled"
-    assert stored(folder := Folder(root / f"{first}-2")).keys() == {(0.2, 7)}
+    folder = Folder(root / f"{first}-2")
+    assert stored(folder).keys() == {(0.2, 7)}
     job.Job(InProcess(), folder, "copy").play()
     assert support.rows(folder) == support.plain_loop(sweep(1))
 
