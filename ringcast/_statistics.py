@@ -12,6 +12,8 @@ import pandas as pd
 
 from engine.sweeps import Sweep
 from engine.sweeps.columns import axis_columns
+from engine.sweeps.decision.decide import decide
+from engine.sweeps.goal import SweepGoal
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.statistics import Pairs, spread
 
@@ -54,6 +56,34 @@ def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.
     return table.join(axes[others], on="point_a")[
         ["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL, "reach_a", "reach_b"]
     ]
+
+
+def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
+    """Return a row for each cell, with its axes as in `rows`, and the engine's verdict. Raises: ScenarioError"""
+
+    def read(names: list[str]) -> Iterator[dict[str, list[Any]]]:
+        present = rows[[name for name in names if name in rows]].astype(object)
+        yield {name: column.tolist() for name, column in present.where(present.notna(), None).items()}
+
+    answer, names = decide(sweep, goal, read), axis_columns(sweep)
+    records = [
+        {
+            names[c.path]: c.cell(j)
+            for axis, j in zip(sweep.axes, sweep.digits(cell.results[0].point), strict=True)
+            if axis.columns[0].path not in goal.choose
+            for c in axis.columns
+        }
+        | {
+            "verdict": cell.verdict,
+            "choices": [answer.choices[k].label for k in cell.contenders],
+            "reason": cell.reason,
+            "notes": [*cell.notes, *(edge.note for edge in cell.edges)],
+        }
+        for cell in answer.cells
+    ]
+    table = pd.DataFrame(records)
+    table.attrs = {"headline": answer.headline, "notes": answer.notes}
+    return table
 
 
 def _reach(sweep: Sweep, rows: pd.DataFrame) -> "pd.Series[float]":

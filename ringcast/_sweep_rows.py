@@ -2,6 +2,7 @@
 
 import warnings
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -18,6 +19,7 @@ from engine.sweeps.folder import MAX_POINTS, chunk_name
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.problems import COLUMNS, Problems, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
+from engine.sweeps.stored_goal import read_goal
 from spark_batch.driver.earlier_rows import renumbered
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
@@ -83,7 +85,7 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
             f"The sweep in {name} is unfinished: it has {len(first_rows):,} of {sweep.runs:,} runs.",
             stacklevel=5,
         )
-    return sweep, table.take(first_rows)
+    return replace(sweep, goal=read_goal(folder)), table.take(first_rows)
 
 
 def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:

@@ -21,6 +21,7 @@ from engine.sweeps import Folder, Sweep
 from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import sweep_warnings
+from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
 from spark_batch.driver.job import Job, extend_folder
 from spark_batch.driver.progress_bar import ProgressBar
 from spark_batch.driver.summary import is_readable, read_rows
@@ -44,6 +45,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
     check_transfer(sweep)
     folder = _folder(out)
+    sweep = with_recorded_metrics(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()
         bar = ProgressBar(sweep.name)
@@ -52,6 +54,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
             session = session_or_default(spark)
             # If the folder holds this sweep with fewer seeds or values, keep its finished runs.
             extend_folder(folder, sweep)
+            keep_goal(folder, sweep.goal)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()

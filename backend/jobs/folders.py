@@ -20,6 +20,7 @@ from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
 from engine.sweeps.growth import growth
 from engine.sweeps.public import public_sweep
+from engine.sweeps.stored_goal import keep_goal, read_goal
 
 log = logging.getLogger("ringcast")
 
@@ -30,9 +31,10 @@ BEING_DELETED = re.compile(re.escape(DELETED) + r"[0-9a-f]{16}(-\d+)*")
 
 
 def make(root: Path, id: str, sweep: Sweep) -> None:
-    """Make the folder of a sweep, unless it exists. Raises OSError."""
+    """Make the folder of a sweep, unless it exists. Only a new folder gets the sweep's goal. Raises OSError."""
     try:
-        Folder(root / id).claim(sweep)
+        if (folder := Folder(root / id)).claim(sweep):
+            keep_goal(folder, sweep.goal)
     except ScenarioError as error:
         raise OSError(f"{root / id}: {error.problem}") from None
 
@@ -223,5 +225,6 @@ def _check_summary(path: Path, digest: str) -> None:
 
 
 def read_document(root: Path, id: str) -> bytes:
-    """The sweep document, without the geographic origins that an earlier version may have stored."""
-    return dump(public_sweep(json.loads((root / id / "sweep.json").read_bytes())))
+    """The sweep document with its goal, but without the geographic origins that an earlier version may have stored."""
+    document, goal = json.loads((root / id / "sweep.json").read_bytes()), read_goal(Folder(root / id))
+    return dump(public_sweep(document) | ({"goal": goal.plain} if goal else {}))

@@ -6,6 +6,7 @@ Chunks are numbered in the order of their runs, and the plan gives the runs of e
 import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -35,6 +36,7 @@ from engine.sweeps.metrics import CAVEATS
 from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
+from engine.sweeps.stored_goal import read_goal
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -237,7 +239,8 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
     if form == "csv":
         return parquet.as_csv(tables, columns, folder.format_warning(), folder.format.warning_column)
-    return parquet.as_parquet(tables, columns, dump(public_sweep(sweep.plain)), sources.read(folder))
+    document = public_sweep(replace(sweep, goal=read_goal(folder)).with_goal)
+    return parquet.as_parquet(tables, columns, dump(document), sources.read(folder))
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:

@@ -36,7 +36,7 @@ class StoredRows:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
         from backend.jobs import parquet
 
-        names = ["point", "run", "error", "warnings", "warnings_by_kind", *metrics]
+        names = list(dict.fromkeys(["point", "run", "error", "warnings", "warnings_by_kind", *metrics]))
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows: Iterable[tuple[Any, ...]] = (
             row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)

@@ -15,7 +15,7 @@ class Submission:
     """A sweep that has passed its checks."""
 
     text: bytes
-    """The canonical document, as one line of JSON."""
+    """The canonical document with its goal, as one line of JSON."""
     hash: str
     name: str
     runs: int
@@ -31,7 +31,7 @@ class Submission:
         # Compiling may pay for a sweep with twice the runs, although it did not pay before.
         code = f"{sweep.method} {sweep.runs.bit_length()} {[spec.name for spec in sweep.protocols]}"
         mb = disk_bytes(sweep) / 1e6
-        return cls(dump(sweep.plain), sweep_id(sweep), sweep.name, sweep.runs, sweep.points, mb, code)
+        return cls(dump(sweep.with_goal), sweep_id(sweep), sweep.name, sweep.runs, sweep.points, mb, code)
 
     def sweep(self) -> Sweep:
         """Load the sweep again. Call it in a worker."""

@@ -79,6 +79,11 @@ _ENTRIES = {
 }  # fmt: skip
 
 
+def title_of_network(name: str) -> str:
+    """Return the title of a built-in network, or any other name as it is."""
+    return _ENTRIES[name].title if name in _ENTRIES else name
+
+
 class Builtin(Source):
     """A network that ships with the product."""
 

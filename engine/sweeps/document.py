@@ -22,6 +22,7 @@ from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.goal import MetricName, SweepGoal
+from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import MOST_METRICS
 from engine.sweeps.unused_axes import check_axes_are_used
@@ -89,18 +90,26 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
         if "delivery_ratio" in names and sweep.has_own_mesh():
             names.insert(0, "delivery_of_published")
         sweep = replace(sweep, metrics=tuple(names))
-    return sweep if checked else _with_plugins(_with_goal_metrics(sweep))
+    if sweep.goal is not None:
+        sweep = _with_metrics_of(sweep.goal, sweep, checked=checked)
+    return sweep if checked else _with_plugins(sweep)
 
 
-def _with_goal_metrics(sweep: Sweep) -> Sweep:
-    """Return the sweep with the metrics of its goal, which its document then lists unless it has them anyway."""
-    wanted = dict.fromkeys(sweep.goal.metrics.values() if sweep.goal else ())
-    if not (further := [name for name in wanted if name not in sweep.metrics]):
-        return sweep
-    names = [*(sweep.plain.get("metrics") or sweep.metrics), *further]
-    metrics.check(names, sweep.protocols, routes=sweep.method == "routes")
-    plain = json.loads(dump(sweep.plain | {"metrics": names}))
-    return replace(sweep, plain=plain, metrics=(*sweep.metrics, *further))
+def _with_metrics_of(goal: SweepGoal, sweep: Sweep, *, checked: bool) -> Sweep:
+    """Return the sweep with the goal's metrics, which its document then lists unless it has them anyway.
+
+    Raises: ScenarioError if the sweep cannot answer the goal, unless it was `checked` before.
+    """
+    wanted = dict.fromkeys(goal.metrics.values())
+    if further := [name for name in wanted if name not in sweep.metrics and not metrics.is_removed(name)]:
+        plain = sweep.plain | {"metrics": [*(sweep.plain.get("metrics") or sweep.metrics), *further]}
+        sweep = replace(sweep, plain=json.loads(dump(plain)), metrics=(*sweep.metrics, *further))
+    if not checked:
+        metrics.check_names(goal.metrics, sweep.protocols, routes=sweep.method == "routes")
+        metrics.check_columns(sweep.metrics)
+        check_goal(sweep, goal)
+        check_comparable(sweep, goal)
+    return sweep
 
 
 def _with_text_infinities(axes: Any) -> Any:

@@ -1,6 +1,7 @@
 """Reads, writes and verifies the folder that holds the results of a sweep.
 
     sweep.json                              the sweep document, canonical
+    goal.json                               its goal, if it has one (`engine.sweeps.stored_goal`)
     versions.json                           the format of the folder, and the engine version that simulates its runs
     plan.json                               how its runs are divided into chunks
     plugins.json                            the source of its plug-ins, if it has any (`engine.sweeps.sources`)

@@ -12,6 +12,8 @@ from engine.documents.json_reader import plain_tree
 from engine.documents.validation import load_part
 
 LONGEST_NAME = 100
+ONE_SIDED_Z = 1.6448536269514722
+"""The 95 % quantile of the normal distribution, for the limits of a share."""
 MetricName = Annotated[str, Text(LONGEST_NAME, 1)]
 Limit = Annotated[float, Number(-1e15, 1e15)]
 

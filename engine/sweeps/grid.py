@@ -51,6 +51,11 @@ class Sweep:
         return str(self.plain.get("name", ""))
 
     @property
+    def with_goal(self) -> dict[str, Any]:
+        """The canonical document, including the goal."""
+        return self.plain | ({"goal": self.goal.plain} if self.goal else {})
+
+    @property
     def base(self) -> dict[str, Any]:
         """The base scenario document."""
         base: dict[str, Any] = self.plain["base"]

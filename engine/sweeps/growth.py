@@ -76,8 +76,10 @@ class Growth:
 def growth(earlier: Sweep, sweep: Sweep) -> Growth | None:
     """Return how the runs of `earlier` lie in `sweep`, or None if `sweep` lacks some of them or differs otherwise."""
     free = {"axes", "repetitions", "plugins"}
-    if sweep.plugins != earlier.plugins and set(earlier.metrics) <= set(sweep.metrics):
-        free.add("metrics")  # a document with plug-ins lists its default metrics
+    if sweep.protocol_names != earlier.protocol_names and set(earlier.metrics) <= set(sweep.metrics):
+        free.add(
+            "metrics"
+        )  # a document with plug-ins or with the metrics of a goal lists its default metrics
     old, new = ({k: x for k, x in of.plain.items() if k not in free} for of in (earlier, sweep))
     if (
         dump(old) != dump(new)

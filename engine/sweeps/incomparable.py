@@ -2,7 +2,7 @@
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
 from math import prod
 from typing import Any
@@ -28,20 +28,24 @@ _SWITCHING = {"add-node", "leave", "restore-all", "storm"} | {
     c.name() for c in COMMANDS if c.outage and c.outage.of == "nodes"
 }
 """The commands that can change which radios are switched on."""
-_WARNED_POINTS, _FURTHER_RIVALS = 2_000, 8
-"""Warnings examine the first points of a sweep, and for each of them about this many rivals among the other points."""
+EXAMINED_POINTS, _FURTHER_RIVALS = 2_000, 8
+"""Warnings and goals examine the first points of a sweep, and for each about this many rivals among the other points."""
 
 
-def incomparable_points(sweep: Sweep, end: int, times: AutomaticTimes | None = None) -> list[dict[str, Any]]:
+def incomparable_points(
+    sweep: Sweep, end: int, times: AutomaticTimes | None = None, along: Container[str] | None = None
+) -> list[dict[str, Any]]:
     """Return the points before `end` that a metric cannot compare along an axis, as summary.json lists them.
 
-    `times` has the automatic times of the finished runs, which the document alone does not tell.
+    `times` has the automatic times of the finished runs, which the document alone does not tell. `along` has the first
+    paths of the axes to examine; by default all.
     """
     found = defaultdict[tuple[str, str, str, str | None], list[int]](list)
     rival_at = cache(_Rivals(sweep).at)
     metrics = [name for name in sweep.metrics if not is_removed(name)]
     for k, axis in enumerate(sweep.axes):
-        for points in _lines(sweep, k, end):
+        is_examined = along is None or axis.columns[0].path in along
+        for points in _lines(sweep, k, end) if is_examined else ():
             by_point = {point: rival for point in points if (rival := rival_at(point))}
             rivals = list(by_point.values())
             # An axis that sets a time is meant to change it.
@@ -80,7 +84,7 @@ def incomparable_warnings(sweep: Sweep, stored: Sequence[Mapping[str, Any]] = ()
     `stored` is the list of incomparable points in a summary, which also follows from the runs' automatic times.
     """
     by_cause = defaultdict[tuple[str, str], dict[str, str | None]](dict)
-    of_document = incomparable_points(sweep, _WARNED_POINTS)
+    of_document = incomparable_points(sweep, EXAMINED_POINTS)
     known = {(x["metric"], x["axis"]) for x in of_document}
     of_times = (x for x in stored if x["reason"] == DURATION.reason and (x["metric"], x["axis"]) not in known)
     for found in (*of_document, *of_times):

@@ -1,6 +1,6 @@
 """Selects and validates the metrics of a sweep."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -93,20 +93,26 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
 
     `routes` means that the sweep computes routes instead of simulating, which gives only the ROUTE_METRICS.
     """
-    known_names = list(ROUTE_METRICS) if routes else metrics_of(specs)
+    check_names({f"metrics[{k}]": name for k, name in enumerate(metrics)}, specs, routes=routes)
     for k, name in enumerate(metrics):
-        # The delay can be requested at other percentiles than those in the list of known names.
-        if name.startswith("delay_s.") and not routes:
-            check_percentile(f"metrics[{k}]", name)
-        elif successor(name, routes=routes) not in known_names:
-            where = "a metric of method routes" if routes else "a metric of these protocols"
-            raise ScenarioError(f"metrics[{k}]", name, alternatives(name, known_names), f"not {where}")
         if name in metrics[:k]:
             raise ScenarioError(f"metrics[{k}]", name, "each metric once", "metric given twice")
-    _check_columns(metrics or default_metrics(specs, routes=routes))
+    check_columns(metrics or default_metrics(specs, routes=routes))
 
 
-def _check_columns(metrics: Sequence[str]) -> None:
+def check_names(metrics: Mapping[str, str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
+    """Raise ScenarioError if a metric is unknown to these protocols. `metrics` has the names by their paths."""
+    known_names = list(ROUTE_METRICS) if routes else metrics_of(specs)
+    for path, name in metrics.items():
+        # The delay can be requested at other percentiles than those in the list of known names.
+        if name.startswith("delay_s.") and not routes:
+            check_percentile(path, name)
+        elif successor(name, routes=routes) not in known_names:
+            where = "a metric of method routes" if routes else "a metric of these protocols"
+            raise ScenarioError(path, name, alternatives(name, known_names), f"not {where}")
+
+
+def check_columns(metrics: Sequence[str]) -> None:
     """Raise ScenarioError if there are too many metrics, or a protocol's own metric has a name that Spark cannot use."""
     if len(metrics) > MOST_METRICS:
         allowed = f"a list of at most {MOST_METRICS} metrics"

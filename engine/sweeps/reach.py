@@ -15,6 +15,7 @@ from engine.run.measure.columns import metric_standings
 from engine.run.measure.reach import Bar, Reach, Standing, recovery_standings, standing_for, standings
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import declaration
+from engine.sweeps.names import Names
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
@@ -98,7 +99,11 @@ class Reaches:
         if not starred:
             return None
         worst_first = sorted(starred, key=lambda point: (starred[point][1]["reach"] or 0, point))
-        named = "; ".join(self._shortfall(point, *starred[point]) for point in worst_first[:MOST_NAMED])
+        names = Names(sweep)
+        named = "; ".join(
+            f"{_named(names, sweep.digits(point), starred[point][0])} {shortfall(starred[point][1])}"
+            for point in worst_first[:MOST_NAMED]
+        )
         rest = len(starred) - MOST_NAMED
         more = f"; {plural(rest, 'further point')} also {'falls' if rest == 1 else 'fall'} short" * (rest > 0)
         whose = "its" if len(starred) == 1 else "their"
@@ -107,21 +112,24 @@ class Reaches:
             what = "results of recovery"
         return f"{named}{more}; {whose} {what} look better than they are."
 
-    def _shortfall(self, point: int, axis: int, standing: Standing) -> str:
-        """Name a point's value on the axis with this index, and say how far it is behind its best rival."""
-        shown = self._sweep.shown(point)
-        firsts = [each.columns[0] for each in self._sweep.axes]
-        names = [str(shown[c.path]) if c.type == "string" else f"{c.path} = {shown[c.path]}" for c in firsts]
-        name = names.pop(axis) + (f" ({', '.join(names)})" if names else "")
-        if standing["reach"] is None:
-            return f"{name} has no deliveries to make"
-        whom = "the" if standing["reachability"] == "unknown" else "all"
-        own, best = _percent(standing["reach"]), _percent(standing["best_reach"] or 0)
-        if standing["reachability"] == "nodes" and not standing["best_reach"]:
-            return f"{name} connects no nodes at the end"
-        if standing["reachability"] == "nodes":
-            return f"{name} connects {own} of the pairs of nodes at the end, against {best}"
-        return f"{name} reaches {own} of {whom} subscribers, against {best}"
+
+def _named(names: Names, at: Sequence[int], axis: int) -> str:
+    """Name a point by its value on the axis with this index, followed by its other values."""
+    labels = [each.label(j) for each, j in zip(names.axes, at, strict=True)]
+    return labels.pop(axis) + (f" ({', '.join(labels)})" if labels else "")
+
+
+def shortfall(standing: Standing) -> str:
+    """Continue a sentence about a value with how far it is behind its best rival."""
+    if standing["reach"] is None:
+        return "has no deliveries to make"
+    whom = "the" if standing["reachability"] == "unknown" else "all"
+    own, best = percent(standing["reach"]), percent(standing["best_reach"] or 0)
+    if standing["reachability"] == "nodes" and not standing["best_reach"]:
+        return "connects no nodes at the end"
+    if standing["reachability"] == "nodes":
+        return f"connects {own} of the pairs of nodes at the end, against {best}"
+    return f"reaches {own} of {whom} subscribers, against {best}"
 
 
 def with_metric_standings(point: Mapping[str, Any], metrics: Iterable[str]) -> dict[str, Any]:
@@ -162,7 +170,7 @@ def _reach(runs: float, *sums: float) -> Reach:
     return reach._replace(reachable=None) if isnan(expected) else reach
 
 
-def _percent(share: float) -> str:
+def percent(share: float) -> str:
     """Format a reach, without rounding it up to the 90 % or the 100 % that it falls short of."""
     whole = round(100 * share)
     return f"{int(1000 * share) / 10:g} %" if whole in (90, 100) and 100 * share < whole else f"{whole} %"

@@ -10,7 +10,7 @@ from pathlib import Path
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
-from engine.sweeps import Folder, Sweep, checks, load_sweep
+from engine.sweeps import Folder, Sweep, checks, load_sweep, sweep_id
 from engine.sweeps.automatic import automatic_text
 from engine.sweeps.extension import extends, sweep_to_claim
 from engine.sweeps.forecast import foreseen_values
@@ -18,7 +18,9 @@ from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
+from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
 from engine.sweeps.versions import other_engine
+from spark_batch.commands.verdicts import print_verdicts
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import foresee
 from spark_batch.driver.job import Job, check_disk, extend_folder
@@ -67,8 +69,24 @@ def run(args: Namespace) -> int:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
     check_transfer(sweep)
     folder = open_folder(args.out)
+    sweep = with_recorded_metrics(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
+        # Results of another engine version cannot be continued, but a complete sweep can still be reported.
+        # A goal needs only the rows, so it is answered without Spark.
+        is_answerable = sweep.goal is not None and sweep_id(sweep) == folder.sweep_id()
+        if (is_answerable or (args.resume and folder.outdated)) and _is_complete(folder, sweep):
+            return _report(sweep, folder)
         return _play(sweep, folder, args)
+
+
+def _report(sweep: Sweep, folder: Folder) -> int:
+    """Print the outcome of a sweep that was complete before, and return the exit code."""
+    if folder.outdated:
+        advice = "To run it with this engine, give --out a new folder."
+        sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
+    keep_goal(folder, sweep.goal)
+    _print_outcome(sweep, folder)
+    return 0
 
 
 def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
@@ -88,12 +106,6 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
-    # Results of another engine version cannot be continued, but a complete sweep can still be reported.
-    if args.resume and folder.outdated and _is_complete(folder, sweep):
-        advice = "To run it with this engine, give --out a new folder."
-        sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
-        _print_outcome(sweep, folder)
-        return 0
     _check_start(sweep, folder, resume=args.resume)
     settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
     bar.begin(sweep.runs)
@@ -118,6 +130,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         if is_new and session.local and sweep.metrics:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
         extend_folder(folder, sweep)
+        keep_goal(folder, sweep.goal)
         job.play()
     except KeyboardInterrupt:
         bar.close()
@@ -170,7 +183,7 @@ def _is_complete(folder: Folder, sweep: Sweep) -> bool:
 
 
 def _print_outcome(sweep: Sweep, folder: Folder) -> None:
-    """Print the summary's warnings and automatic values, and a line with the numbers of runs and points."""
+    """Print the summary's warnings and automatic values, the numbers of runs and points, and the verdicts."""
     summary = folder.read_summary() or {}
     # A run is unhealed if its network never reached a correct state. Each metric of each point counts such runs.
     if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
@@ -184,6 +197,8 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
     failed = Problems.of_summary(summary).runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
+    if sweep.goal is not None:
+        print_verdicts(folder, sweep.goal)
 
 
 def _read(name: str) -> bytes:

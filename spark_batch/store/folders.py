@@ -7,6 +7,7 @@ from contextlib import contextmanager, suppress
 from engine.core.errors import ScenarioError
 from engine.documents.locations import LOCAL, local_path
 from engine.sweeps import Folder, Sweep
+from engine.sweeps.stored_goal import GOAL_FILE
 from engine.sweeps.versions import VERSIONS
 from spark_batch.store import s3_address
 from spark_batch.store.ownership import owned
@@ -40,5 +41,6 @@ def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
             with suppress(OSError, ScenarioError):  # do not hide the error that kept the sweep from starting
                 if was_free and not folder.begun:
                     ownership.check()
+                    folder.remove(GOAL_FILE)
                     folder.remove(VERSIONS)
                     folder.remove("sweep.json")

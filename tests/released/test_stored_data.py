@@ -12,7 +12,7 @@ import pytest
 from packaging.version import Version
 
 from backend.cli import main
-from backend.jobs import folders
+from backend.jobs import decisions, folders
 from engine.core.errors import ScenarioError
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -228,6 +228,20 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
         *(f"dots?metric={x}" for x in metrics),
     ):
         assert get(server, f"{sweep}/{part}").json()
+
+
+@each_version("sweep-results.json")
+def test_every_stored_sweep_answers_a_goal_with_the_means_of_its_summary(files_of, version):
+    root = files_of(version) / "data/sweeps"
+    for id in (path.name for path in root.iterdir()):
+        sweep, summary = folders.sweep_of(root, id), json.loads(folders.read_summary(root, id))
+        for axis in (x.columns[0].path for x in sweep.axes):
+            refused = {x["metric"] for x in summary["incomparable"] if x["axis"] == axis}
+            for metric in sorted({*sweep.metrics} - refused)[::3]:
+                cells = decisions.decision(root, id, None, metric, axis).cells
+                means = {x.point: x.mean.value for cell in cells for x in cell.results}
+                expected = {x["point"]: x["metrics"][metric]["mean"] for x in summary["points"]}
+                assert means == pytest.approx(expected)
 
 
 @each_version("sweep-results.json")

@@ -24,7 +24,7 @@ from backend.http.static_files import CHUNK_BYTES
 from backend.http.sweep_checks import CHECK_S, SAMPLES_S
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.http.unparsed import Unparsed, described
-from backend.jobs import folders, networks, results
+from backend.jobs import decisions, folders, networks, results
 from backend.jobs.job import SweepJob
 from backend.jobs.limits import spark_advice
 from backend.jobs.schemas import (
@@ -45,6 +45,7 @@ from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close, Ping, Pong
 from backend.system.work import OverLimit, as_json
 from engine.sweeps import Folder
+from engine.sweeps.decision.answer import Decision
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
@@ -250,6 +251,20 @@ async def dots(
     return _json(await server.jobs.read(id, partial(as_json, results.dots), metric, limit))
 
 
+@router.get(
+    "/{id}/decision", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(Decision)
+)
+async def decision(
+    server: Server,
+    id: Id,
+    goal: Annotated[str | None, Query(max_length=8_000, description="JSON, as in a sweep document")] = None,
+    metric: Annotated[str | None, Query(max_length=100, description="instead of a goal")] = None,
+    axis: Annotated[str | None, Query(max_length=200, description="the choices; default: `compare`")] = None,
+) -> Response:
+    """The verdicts for a goal, by default the sweep's own, from the runs finished so far. Nothing is stored."""
+    return _json(await server.jobs.read(id, partial(as_json, decisions.decision), goal, metric, axis))
+
+
 @router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, **_answers(SweepRun))
 async def run(server: Server, id: Id, run: int) -> Response:
     """The results of a run, the time of its worst moment, and the document that replays it."""
@@ -288,32 +303,27 @@ CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 @router.get("/{id}/rows.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
-    return _download(server, id, ".csv", CSV, results.export_rows, "csv")
+    return _download(server, id, CSV, results.export_rows, "csv")
 
 
 @router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
 async def rows_parquet(server: Server, id: Id) -> Response:
     """All finished runs in one Parquet file."""
-    return _download(server, id, ".parquet", PARQUET, results.export_rows, "parquet")
+    return _download(server, id, PARQUET, results.export_rows, "parquet")
 
 
 @router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
-    return _download(server, id, "-summary.csv", CSV, results.export_summary)
+    return _download(server, id, CSV, results.export_summary)
 
 
 def _download(
-    server: Server,
-    id: str,
-    ending: str,
-    media_type: str,
-    exporter: Callable[..., Iterator[bytes]],
-    *args: Any,
+    server: Server, id: str, media_type: str, exporter: Callable[..., Iterator[bytes]], *args: Any
 ) -> Response:
-    """Return an export of a sweep, which the browser saves as a file whose name has this ending."""
+    """Return an export of a sweep. It has no file name, which would override the name that the web UI's link gives."""
     server.jobs.find(id)
-    headers = {"Content-Disposition": f'attachment; filename="sweep-{id}{ending}"'}
+    headers = {"Content-Disposition": "attachment"}
     return Download(server.jobs.export(id, exporter, *args), media_type, headers, server.settings.stuck_s)
 
 

@@ -197,7 +197,12 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
             "/rows.parquet",
         ),
         **of(
-            "sweeps", "SWEEP", "/dots?metric=all_transmissions&limit=50000", "/summary.csv", statuses=LIMITED
+            "sweeps",
+            "SWEEP",
+            "/dots?metric=all_transmissions&limit=50000",
+            "/decision?metric=all_transmissions",
+            "/summary.csv",
+            statuses=LIMITED,
         ),
         **get("/api/sweeps/{id}/runs/{run}", "/api/sweeps/SWEEP/runs/0"),
         **get("/api/sweeps/{id}/runs/{run}/network", "/api/sweeps/SWEEP/runs/0/network"),

@@ -70,7 +70,7 @@ def test_exactly_the_routes_that_document_429_are_rate_limited(own_server):
         *("networks/{name}", "sweeps/{id}/resume", "scenarios/propose", "scenarios/unavailable"),
         *(
             f"sweeps/{{id}}/{name}"
-            for name in ("dots", "failures", "rows.csv", "rows.parquet", "summary.csv")
+            for name in ("dots", "decision", "failures", "rows.csv", "rows.parquet", "summary.csv")
         ),
         *("sweeps/{id}/runs/{run}/network", "sweeps/prepare"),
     }

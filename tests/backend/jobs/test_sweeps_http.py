@@ -2,6 +2,7 @@
 
 import csv
 import io
+import json
 import sys
 from collections.abc import Callable, Iterator
 from itertools import pairwise
@@ -48,6 +49,7 @@ SWEEP: dict[str, Any] = {
     "repetitions": 3,
     "first_seed": 40,
     "metrics": ["all_transmissions", "delivery_ratio", "stabilised_s.ring"],
+    "goal": {"maximise": "delivery_ratio", "bounds": [], "choose": ["topology"]},
 }
 """Eighteen runs, of which those on four nodes fail: the document names a fifth."""
 
@@ -204,10 +206,38 @@ def test_failed_runs_are_listed_with_their_errors(finished: tuple[Serving, str])
     assert run["metrics"] == {"all_transmissions": None, "delivery_ratio": None, "stabilised_s.ring": None}
 
 
+def test_a_visitors_goal_is_answered_from_the_rows_and_changes_nothing(
+    finished: tuple[Serving, str], tmp_path: Path
+) -> None:
+    server, id = finished
+    goal = {"minimise": "all_transmissions", "choose": ["topology"]}
+    again = server.http.post("/api/sweeps", json=changed(goal=goal | {"choose": ["radio.loss"]}))
+    assert (again.status_code, again.json()["id"]) == (200, id)
+    answer = get(finished, "/decision", goal=json.dumps(goal)).json()
+    assert answer == get(finished, "/decision", metric="all_transmissions", axis="topology").json()
+    cell = answer["cells"][0]
+    assert (cell["label"], cell["reason"]) == ("loss 0 %", "Only five can win")
+    assert "Four cannot win, because 3 of 3 runs failed." in cell["notes"]
+    summary = get(finished, "/summary").json()["points"][0]["metrics"]["all_transmissions"]
+    assert cell["results"][0]["mean"]["value"] == pytest.approx(summary["mean"])
+    assert get(finished, "/document").json()["goal"] == SWEEP["goal"]
+    assert get(finished, "/decision").json()["goal"] == SWEEP["goal"]
+    for text in ("{", "[]", json.dumps(goal | {"minimise": "bytes"})):
+        assert server.http.get(f"/api/sweeps/{id}/decision", params={"goal": text}).status_code == 422
+    (path := tmp_path / "rows.parquet").write_bytes(get(finished, "/rows.parquet").content)
+    with pytest.warns(UserWarning, match="run"):
+        exported = read_sweep(path)
+    table = exported.decide(goal)
+    assert table["radio.loss"].tolist() == [0, 0.1, 0.2]
+    assert table["reason"].tolist() == [x["reason"] for x in answer["cells"]]
+    assert (table["verdict"][0], table["choices"][0]) == ("winner", ["five"])
+    assert exported.decision.attrs["headline"] == get(finished, "/decision").json()["headline"]
+
+
 def test_the_exported_files_of_a_sweep_contain_every_run(finished: tuple[Serving, str]) -> None:
     response = get(finished, "/rows.csv")
     assert response.headers["Content-Type"].startswith("text/csv")
-    assert f"sweep-{finished[1]}.csv" in response.headers["Content-Disposition"]
+    assert response.headers["Content-Disposition"] == "attachment"
     rows = list(csv.DictReader(io.StringIO(response.text)))
     assert [int(row["run"]) for row in rows] == list(range(18))
     table = pq.read_table(io.BytesIO(get(finished, "/rows.parquet").content))
@@ -305,7 +335,7 @@ def test_sweep_responses_conform_to_the_openapi_description(finished: tuple[Serv
     for path, methods in spec["paths"].items():
         if path.startswith("/api/sweeps") and "get" in methods:
             address = path.format(id=id, run=2)
-            response = server.http.get(address, params={"metric": "all_transmissions"})
+            response = server.http.get(address, params={"metric": "all_transmissions", "axis": "topology"})
             assert response.status_code == 200, address
             content = methods["get"]["responses"]["200"]["content"]
             assert response.headers["Content-Type"].split(";")[0] in content, address

@@ -1,0 +1,135 @@
+"""Decides one cell of a sweep. This is the only rule for which choice is best.
+
+The *leader* is the best choice that has met all bounds. Its *rivals* are the choices of another name that have missed no
+bound. The leader wins if every rival is more than MARGIN worse, and the interval of their paired difference excludes 0.
+It ties with the remaining rivals if they have met the bounds, and their intervals lie within the MARGIN on both sides.
+Nobody wins if every choice has missed a bound. Anything else is open, because more seeds could change it.
+
+An *obstacle* counts as a missed bound, so that nothing wins by failing or by doing less.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from math import inf
+from typing import Literal, NamedTuple
+
+from engine.run.measure.reach import Standing, recovery_standings, standing_for, standings
+from engine.sweeps.decision.answer import BoundState, DecisionBound, DecisionEstimate, Verdict
+from engine.sweeps.decision.estimates import judged, lacks_runs, mean_of
+from engine.sweeps.decision.evidence import Evidence, Sample
+from engine.sweeps.goal import SweepGoal
+from engine.sweeps.metrics import declaration
+
+MARGIN = 0.05
+"""Differences up to this share of the leader's mean do not matter."""
+
+Obstacle = Literal["failed", "delivers-nothing", "no-value", "settings", "reach"]
+
+
+@dataclass(eq=False)
+class Candidate:
+    """One choice in one cell. Choices of the same `name` are variants of one protocol, and are not rivals."""
+
+    choice: int
+    name: str
+    point: int
+    sample: Sample
+    mean: DecisionEstimate
+    bounds: list[DecisionBound]
+    standing: Standing
+    obstacle: Obstacle | None
+    cost: float
+    """The mean with the sign that makes less better; infinite if there is no mean."""
+
+    @property
+    def state(self) -> BoundState:
+        states = {bound.state for bound in self.bounds}
+        if self.obstacle or "missed" in states:
+            return "missed"
+        return "unclear" if "unclear" in states or self.mean.value is None else "met"
+
+
+class Ruling(NamedTuple):
+    """The verdict of a cell. `ranked` has all candidates: the contenders, the other rivals, and then the rest."""
+
+    verdict: Verdict
+    contenders: list[Candidate]
+    ranked: list[Candidate]
+    runner_up: Candidate | None = None
+
+
+def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) -> list[Candidate]:
+    """Return the candidates of a cell, given the point and the name of each choice."""
+    goal, reaches = evidence.goal, [evidence.reaches.of(point) for point in points]
+    bars = declaration(goal.metric).barred_by
+    usual, of_recovery = standings(reaches), recovery_standings(reaches) if "connectivity" in bars else None
+    found = []
+    for k, (point, name) in enumerate(zip(points, names, strict=True)):
+        sample = evidence.samples[point]
+        mean = mean_of(sample.values[goal.metric].values())
+        standing = standing_for(bars, usual[k], of_recovery[k] if of_recovery else None)
+        obstacles: dict[Obstacle, bool] = {
+            "failed": sample.failed > 0,
+            "delivers-nothing": reaches[k].share == 0,
+            "no-value": lacks_runs(sample, goal.metric),
+            "settings": sample.has_unsound_settings,
+            "reach": standing["is_starred"],
+        }
+        obstacle = next((kind for kind, applies in obstacles.items() if applies), None)
+        bounds = [judged(bound, sample) for bound in goal.bounds]
+        cost = inf if mean.value is None else _sign(goal) * mean.value
+        found.append(Candidate(k, name, point, sample, mean, bounds, standing, obstacle, cost))
+    return found
+
+
+def rule(found: Sequence[Candidate], goal: SweepGoal, *, is_complete: bool) -> Ruling:
+    """Return the verdict on the candidates of a cell. It is open unless the cell has all its runs."""
+    standing = sorted((x for x in found if x.state != "missed"), key=lambda x: x.cost)
+    out = sorted((x for x in found if x.state == "missed"), key=lambda x: (_shortfall(x, goal), x.cost))
+    leader = next((x for x in standing if x.state == "met"), None)
+    if leader is None or not is_complete:
+        verdict: Verdict = "open" if standing or not is_complete else "nobody"
+        return Ruling(verdict, _first_of_each_name(standing), [*standing, *out])
+    rivals = [x for x in standing if x.name != leader.name]
+    relations = {rival: _relation(leader, rival, goal) for rival in rivals}
+    close = [rival for rival in rivals if relations[rival] != "beaten"]
+    contenders = _first_of_each_name([leader, *close])
+    ranked = list(dict.fromkeys([*contenders, *standing, *out]))
+    if not close:
+        return Ruling("winner", contenders, ranked, rivals[0] if rivals else None)
+    is_tie = all(relations[rival] == "equal" and rival.state == "met" for rival in close)
+    return Ruling("tie" if is_tie else "open", contenders, ranked)
+
+
+def _relation(leader: Candidate, rival: Candidate, goal: SweepGoal) -> Literal["beaten", "equal", "unclear"]:
+    """Compare the rival with the leader, seed by seed."""
+    own, other = leader.sample.values[goal.metric], rival.sample.values[goal.metric]
+    sign, margin = _sign(goal), MARGIN * abs(leader.cost)
+    worse_by = mean_of([sign * (other[k] - own[k]) for k in own.keys() & other.keys()])
+    if worse_by.value is None or worse_by.low is None or worse_by.high is None:
+        return "unclear"
+    if worse_by.value > margin and worse_by.low > 0:
+        return "beaten"
+    return "equal" if -margin <= worse_by.low and worse_by.high <= margin else "unclear"
+
+
+def _shortfall(candidate: Candidate, goal: SweepGoal) -> float:
+    """Return by which share of its limit the candidate misses its worst bound; infinite if that is unknown."""
+    gaps = [0.0]
+    for bound, found in zip(goal.bounds, candidate.bounds, strict=True):
+        if found.state == "missed":
+            limit = bound.share or bound.limit
+            is_known = found.value is not None and (bound.share or not bound.admits(found.value))
+            gaps.append(abs((found.value or 0) - limit) / (abs(limit) or 1) if is_known else inf)
+    return max(gaps) if candidate.obstacle in (None, "reach") else inf
+
+
+def _first_of_each_name(found: Iterable[Candidate]) -> list[Candidate]:
+    by_name: dict[str, Candidate] = {}
+    for candidate in found:
+        by_name.setdefault(candidate.name, candidate)
+    return list(by_name.values())
+
+
+def _sign(goal: SweepGoal) -> int:
+    return 1 if goal.minimise else -1

@@ -1,0 +1,74 @@
+"""Checks that a sweep can answer a goal, and makes the goal for a sweep that has none."""
+
+from dataclasses import replace
+from math import ceil
+
+from engine.core.errors import ScenarioError
+from engine.documents.wording import one_of, plural
+from engine.run.measure.columns import alternatives
+from engine.sweeps.automatic import AutomaticTimes
+from engine.sweeps.goal import ONE_SIDED_Z, SweepGoal
+from engine.sweeps.grid import Sweep
+from engine.sweeps.incomparable import EXAMINED_POINTS, incomparable_points
+from engine.sweeps.metrics import declaration
+from engine.sweeps.names import Names
+
+
+def goal_of_metric(sweep: Sweep, metric: str, axis: str | None = None) -> SweepGoal:
+    """Return the goal of finding the best value of an axis, by default the compared axis, in one metric.
+
+    A metric that has no better direction is maximised. Raises: ScenarioError
+    """
+    check_recorded(sweep, {"metric": metric})
+    path, firsts = axis or sweep.compare, {c.path: x.columns[0].path for x in sweep.axes for c in x.columns}
+    if path not in firsts:
+        raise ScenarioError("axis", path, one_of(path, list(firsts)), "not an axis of this sweep")
+    direction = "minimise" if declaration(metric).better == "less" else "maximise"
+    return SweepGoal.model_validate({direction: metric, "choose": [firsts[path]]})
+
+
+def check_recorded(sweep: Sweep, metrics: dict[str, str]) -> None:
+    """Raise ScenarioError unless the sweep's rows have these metrics, which are given by their paths."""
+    for path, name in metrics.items():
+        if name not in sweep.metrics:
+            allowed = f"{alternatives(name, sweep.metrics)}; any other metric needs a new sweep"
+            raise ScenarioError(path, name, allowed, "not recorded in this sweep")
+
+
+def check_goal(sweep: Sweep, goal: SweepGoal) -> None:
+    """Raise ScenarioError unless the sweep has the goal's axes and metrics, and enough seeds for its shares."""
+    paths = [axis.columns[0].path for axis in sweep.axes]
+    for k, path in enumerate(goal.choose):
+        if path not in paths:
+            problem = "a zip is named by its first path" if path in sweep.types else "not an axis"
+            raise ScenarioError(f"goal.choose[{k}]", path, one_of(path, paths), problem)
+        if path in goal.choose[:k]:
+            raise ScenarioError(f"goal.choose[{k}]", path, "each axis once", "axis given twice")
+    check_recorded(sweep, goal.metrics)
+    # If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²).
+    square, seeds = ONE_SIDED_Z**2, sweep.repetitions
+    for k, bound in enumerate(goal.bounds):
+        if bound.share is not None and bound.share > seeds / (seeds + square):
+            allowed = f"a share of at most {int(100 * seeds / (seeds + square)) / 100:g}"
+            if bound.share < 1:
+                allowed += f", or {ceil(square * bound.share / (1 - bound.share)):,} seeds"
+            problem = (
+                f"{plural(seeds, 'seed')} cannot show that {100 * bound.share:g} % of all runs keep a limit"
+            )
+            raise ScenarioError(f"goal.bounds[{k}].share", bound.share, allowed, problem)
+
+
+def check_comparable(sweep: Sweep, goal: SweepGoal, times: AutomaticTimes | None = None) -> None:
+    """Raise ScenarioError if a metric of the goal cannot compare its choices. `times` are those of the finished runs."""
+    paths = {name: path for path, name in reversed(goal.metrics.items()) if declaration(name).obstacles}
+    if not paths:
+        return
+    for found in incomparable_points(
+        replace(sweep, metrics=tuple(paths)), EXAMINED_POINTS, times, goal.choose
+    ):
+        names, metric, instead = Names(sweep), found["metric"], found["instead"]
+        problem = f"the choices cannot be compared by “{names.metric(metric)}”, because {found['reason']}"
+        allowed = (
+            f"another metric, such as “{names.metric(instead)}” ({instead})" if instead else "another metric"
+        )
+        raise ScenarioError(paths[metric], metric, allowed, problem)

@@ -1,0 +1,221 @@
+"""Tests the verdicts and their words on synthetic rows, whose truth is known."""
+
+import json
+import random
+from collections import Counter
+from collections.abc import Callable, Sequence
+from statistics import NormalDist
+from typing import Any
+
+import pytest
+
+from engine.sweeps import load_sweep
+from engine.sweeps.decision.answer import Decision
+from engine.sweeps.decision.decide import decide
+from engine.sweeps.decision.estimates import mean_of, share_of
+from tests.engine.support import document_of
+
+THREE = {"path": "protocol", "values": [{"name": "psvr"}, {"name": "shen"}, {"name": "flooding"}]}
+ENOUGH = {"metric": "delivery_ratio", "at_least": 0.95}
+FLAPS = {"path": "events.0.link_flaps_per_s", "values": [0.1, 0.3, 1, 3]}
+NODES = {"path": "topology.n", "values": [5, 10]}
+STORM = {"t": 1, "do": "storm", "duration_s": 3, "link_flaps_per_s": 1}
+WOBBLE = (-1, 1, 0, -0.5, 0.5)
+"""Has the mean 0. In ten runs, the 95 % interval of the mean is ±0.533."""
+
+
+def answer(
+    row: Callable[..., dict[str, Any] | None],
+    axes: Sequence[Any] = (THREE,),
+    bounds: Sequence[Any] = (),
+    seeds: int = 10,
+    **goal: Any,
+) -> Decision:
+    """Decide a sweep in which `row(repetition, *indices on the axes)` gives a run, or None if it is unfinished."""
+    goal = (
+        {"choose": ["protocol"], "bounds": list(bounds)}
+        | ({} if "maximise" in goal else {"minimise": "bytes"})
+        | goal
+    )
+    base = document_of("psvr", {"kind": "line", "n": 5}, [STORM], 5)
+    document = {"version": 1, "base": base, "axes": list(axes), "repetitions": seeds, "goal": goal}
+    sweep, rows = load_sweep(document, checked=True), []
+    for run in range(sweep.runs):
+        point, k = divmod(run, seeds)
+        if (own := row(k, *sweep.digits(point))) is not None:
+            ratio = own.get("delivery_ratio", 1)
+            counts = {"delivery_ratio": ratio, "received": 100 * ratio, "subscribed": 100, "expected": 100}
+            rows.append({"point": point, "seed": k + 1} | ({} if "error" in own else counts) | own)
+    return decide(sweep, sweep.goal, lambda names: [{x: [each.get(x) for each in rows] for x in names}])
+
+
+def outcome(decision: Decision, cell: int = 0) -> tuple[str, list[str]]:
+    found = decision.cells[cell]
+    return found.verdict, [decision.choices[k].name for k in found.contenders]
+
+
+def test_the_interval_of_a_mean_is_that_of_students_sleep_data():
+    """The expected limits are those of R's `t.test(extra ~ group, data = sleep, paired = TRUE)`."""
+    found = mean_of([1.2, 2.4, 1.3, 1.3, 0, 1, 1.8, 0.8, 4.6, 1.4])
+    assert (found.value, found.low, found.high) == pytest.approx((1.58, 0.7001142, 2.4598858))
+
+
+@pytest.mark.parametrize(("kept", "runs"), [(0, 10), (9, 10), (25, 25), (37, 40)])
+def test_the_limits_of_a_share_enclose_what_a_one_sided_score_test_does_not_reject(kept, runs):
+    def is_plausible(p):
+        return 0.05 <= NormalDist(p, (p * (1 - p) / runs) ** 0.5).cdf(kept / runs) <= 0.95
+
+    plausible, found = [k / 2000 for k in range(1, 2000) if is_plausible(k / 2000)], share_of(kept, runs)
+    assert (found.low, found.high) == pytest.approx((plausible[0], plausible[-1]), abs=6e-4)
+
+
+@pytest.mark.parametrize(
+    ("means", "noise", "expected", "reason"),
+    [
+        ((80, 100, 200), 1, ("winner", ["PSVR"]), "PSVR wins, 20 % below Shen"),
+        ((102, 100, 200), 1, ("tie", ["Shen", "PSVR"]), "Shen and PSVR tie, within 5 %"),
+        ((104.9, 100, 200), 1, ("open", ["Shen", "PSVR"]), "Shen is ahead, but PSVR may be as good"),
+        ((110, 100, 200), 30, ("open", ["Shen", "PSVR"]), "Shen is ahead, but PSVR may be as good"),
+        ((0, 0, 0), 0, ("tie", ["PSVR", "Shen", "Flooding"]), "PSVR, Shen and Flooding tie, within 5 %"),
+    ],
+)
+def test_paired_differences_decide_although_the_seeds_differ_far_more(means, noise, expected, reason):
+    def row(k, choice):
+        of_seed = 50 * WOBBLE[k % 5] if noise else 0
+        return {"bytes": means[choice] + of_seed + (noise * WOBBLE[k // 2] if choice == 0 else 0)}
+
+    decision = answer(row)
+    assert (outcome(decision), decision.cells[0].reason) == (expected, reason)
+    assert decision.headline == f"Fewest bytes sent: {reason}"
+    assert decision.cells[0].needs_seeds == (expected[0] == "open")
+
+
+@pytest.mark.parametrize(
+    ("ratios", "expected", "reason"),
+    [
+        ((0.93, 0.97, 0.99), ("winner", ["Shen"]), "Shen wins, 33 % below Flooding"),
+        ((0.951, 0.97, 0.99), ("open", ["Shen", "PSVR"]), "PSVR is ahead, but may miss the bound"),
+        ((0.93, 0.93, 0.99), ("winner", ["Flooding"]), "Only Flooding meets the bound"),
+        ((0.93, 0.93, 0.949), ("open", ["Flooding"]), "Only Flooding may meet the bound"),
+        ((0.9, 0.93, 0.5), ("nobody", []), "Nobody meets the bound, but Shen comes closest"),
+    ],
+)
+def test_a_bound_counts_only_if_its_whole_interval_is_on_one_side(ratios, expected, reason):
+    decision = answer(
+        lambda k, choice: {"bytes": 1 + choice, "delivery_ratio": ratios[choice] + WOBBLE[k % 5] / 100},
+        bounds=[ENOUGH],
+    )
+    assert (outcome(decision), decision.cells[0].reason) == (expected, reason)
+
+
+@pytest.mark.parametrize(
+    ("flaw", "why"),
+    [
+        (lambda k: {"delivery_ratio": 0}, "it delivers nothing"),
+        (lambda k: {"delivery_ratio": 0.5}, "it reaches 50 % of all subscribers, against 100 %"),
+        (lambda k: {"error": "timeout", "healed_s": None} if k == 3 else {}, "1 of 10 runs failed"),
+        (lambda k: {"healed_s": None} if k < 2 else {}, "2 of 10 runs did not heal"),
+        (
+            lambda k: {"warnings_by_kind": json.dumps({"protocol-check.neighbourhood": "Too short."})},
+            "the protocol warns about these settings",
+        ),
+    ],
+)
+def test_nothing_wins_by_failing_or_by_doing_less(flaw, why):
+    decision = answer(lambda k, j: {"healed_s": 1 + j} | (flaw(k) if j == 0 else {}), minimise="healed_s")
+    assert outcome(decision) == ("winner", ["Shen"])
+    assert decision.cells[0].notes == [f"PSVR cannot win, because {why}."]
+
+
+@pytest.mark.parametrize("flaw", [{"delivery_ratio": 0, "bytes": 1}, {"error": "timeout"}])
+@pytest.mark.parametrize("goal", [{}, {"maximise": "delivery_ratio"}])
+def test_nobody_wins_if_all_deliver_nothing_or_fail(flaw, goal):
+    assert outcome(answer(lambda k, choice: flaw, **goal)) == ("nobody", [])
+
+
+def test_a_run_that_never_heals_counts_against_a_share_and_misses_a_bound_on_the_mean():
+    def states(**share):
+        unhealed, bound = (0, 1, 9), {"metric": "healed_s", "at_most": 15, **share}
+        found = answer(
+            lambda k, j: {"bytes": 1 + j, "healed_s": None if k < unhealed[j] else 5}, [THREE], [bound], 25
+        )
+        return [x.bounds[0].state for x in sorted(found.cells[0].results, key=lambda x: x.choice)]
+
+    assert states(share=0.9) == ["met", "unclear", "missed"]
+    assert states() == ["met", "missed", "missed"]
+
+
+def test_variants_of_a_protocol_are_rivals_only_if_no_protocols_are_compared():
+    hellos = {"path": "protocol.params.hello_s", "values": [0.5, 1, 2]}
+    choose = ["protocol", hellos["path"]]
+    decision = answer(lambda k, j, hello: {"bytes": 100 + 50 * j - hello}, [THREE, hellos], choose=choose)
+    (cell,) = decision.cells
+    assert (outcome(decision), cell.margin) == (("winner", ["PSVR"]), pytest.approx(98 / 148 - 1))
+    assert [decision.choices[x.choice].label for x in cell.results if not x.is_variant] == [
+        f"{name}, hello period 2 s" for name in ("PSVR", "Shen", "Flooding")
+    ]
+    assert [(edge.path, edge.end) for edge in cell.edges] == [(hellos["path"], "highest")]
+    assert len({x.run % 10 for x in cell.results}) == 1
+    assert (
+        answer(lambda k, hello: {"bytes": 100 - hello}, [hellos], choose=choose[1:]).cells[0].verdict == "tie"
+    )
+    (inner,) = answer(lambda k, hello: {"bytes": (9, 1, 9)[hello]}, [hellos], choose=choose[1:]).cells
+    assert (inner.reason, inner.edges) == ("Hello period 1 s wins, 89 % below hello period 0.5 s", [])
+
+
+def test_a_cell_that_lacks_runs_or_has_one_seed_is_open():
+    decision = answer(lambda k, n, j: None if (n, j, k) == (1, 2, 9) else {"bytes": 1 + j}, [NODES, THREE])
+    assert [(x.verdict, x.needs_seeds) for x in decision.cells] == [("winner", False), ("open", False)]
+    assert (decision.is_final, decision.headline) == (
+        False,
+        "Fewest bytes sent: no answer yet, after 59 of 60 runs",
+    )
+    assert answer(lambda k, j: None).cells[0].reason == "Only 0 of 30 runs have finished"
+    assert answer(lambda k, j: {"bytes": 1 + j}, seeds=1).cells[0].reason == "One seed is too few to tell"
+
+
+@pytest.mark.parametrize(
+    ("best", "expected"),
+    [
+        ("0000 0000", "PSVR wins in all 8 cases"),
+        (
+            "1112 1112",
+            "Shen wins with 0.1 to 1 link flaps per second, and Flooding with 3 link flaps per second",
+        ),
+        ("0000 ====", "PSVR wins with 5 nodes; elsewhere it is a tie"),
+        ("==0= ====", "PSVR wins with 5 nodes and 1 link flap per second; elsewhere it is a tie"),
+        ("0111 1011", "Shen wins in 6 of 8 cases, and PSVR in 2"),
+        ("==== ====", "Flooding, PSVR and Shen tie in all 8 cases"),
+    ],
+)
+def test_the_headline_describes_exactly_the_cells_that_each_choice_wins(best, expected):
+    def row(k, n, choice, flaps):
+        return {"bytes": 1 if best.split()[n][flaps] == str(choice) else 2}
+
+    decision = answer(row, [NODES, THREE, FLAPS])
+    assert decision.headline == f"Fewest bytes sent: {expected}"
+    assert decision.cells[6].label == "10 nodes, 1 link flap per second"
+    assert decision.notes == ["The answer covers an ideal radio, and only these faults: link flaps."]
+
+
+@pytest.mark.slow
+def test_under_one_per_cent_of_the_cells_get_a_wrong_winner_with_ten_seeds():
+    """The truths are hard: costs lie within 30 % of each other, and delivery ratios within 4 points of the bound."""
+    draw, cells = random.Random(7), 1_000
+    costs = [[draw.uniform(100, 130) for _ in range(3)] for _ in range(cells)]
+    ratios = [[draw.uniform(0.91, 0.99) for _ in range(3)] for _ in range(cells)]
+    of_seed = [[draw.gauss(0, 15) for _ in range(10)] for _ in range(cells)]
+
+    def row(k, cell, j):
+        cost = costs[cell][j] + of_seed[cell][k] + draw.gauss(0, 6)
+        return {"bytes": cost, "delivery_ratio": ratios[cell][j] + draw.gauss(0, 0.01)}
+
+    decision = answer(row, [{"path": "topology.n", "from": 2, "to": cells + 1, "step": 1}, THREE], [ENOUGH])
+    wrong = wrong_by_means = 0
+    for cell, cost, ratio in zip(decision.cells, costs, ratios, strict=True):
+        truth = min((j for j in range(3) if ratio[j] >= 0.95), key=cost.__getitem__, default=None)
+        wrong += cell.verdict == "winner" and cell.contenders != [truth]
+        passing = [(x.mean.value, x.choice) for x in cell.results if x.bounds[0].value >= 0.95]
+        wrong_by_means += bool(passing) and min(passing)[1] != truth
+    assert wrong < cells / 100 < wrong_by_means
+    assert Counter(cell.verdict for cell in decision.cells)["winner"] > cells / 3

@@ -1,0 +1,85 @@
+"""Tests the goal of a sweep document: what is refused, what is recorded, and what a folder keeps."""
+
+from typing import Any
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder, load_sweep, sweep_id
+from engine.sweeps.goal_checks import goal_of_metric
+from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
+from tests.engine.support import document_of
+
+PROTOCOLS = {"path": "protocol", "values": [{"name": "psvr"}, {"name": "shen"}]}
+LEASES = {
+    "zip": [
+        {"path": "protocol.params.lease_s", "values": [4, 8]},
+        {"path": "protocol.params.forget_s", "times": 2.5},
+    ]
+}
+RADIOS = {
+    "path": "radio",
+    "values": [{"kind": "unit-disk"}, {"kind": "unit-disk", "mac": "low-power-listening"}],
+}
+BYTES = {"minimise": "bytes", "choose": ["protocol"]}
+HEALS = {"metric": "healed_s", "at_most": 15, "share": 0.9}
+
+
+def sweep_with(goal: dict[str, Any] | None, *axes: Any, **more: Any):
+    base = document_of("psvr", {"kind": "line", "n": 4}, [], 5)
+    document = {"version": 1, "base": base, "axes": list(axes) or [PROTOCOLS], "repetitions": 24, **more}
+    return load_sweep(document | ({"goal": goal} if goal else {}))
+
+
+@pytest.mark.parametrize(
+    ("goal", "axis", "path", "words"),
+    [
+        (BYTES | {"minimise": "byts"}, PROTOCOLS, "goal.minimise", "did you mean 'bytes'"),
+        (BYTES | {"minimise": "messages"}, PROTOCOLS, "goal.minimise", "not recorded"),
+        (BYTES | {"maximise": "bytes"}, PROTOCOLS, "goal", "either `minimise` or `maximise`"),
+        (BYTES | {"bounds": [{"metric": "bytes"}]}, PROTOCOLS, "goal.bounds[0]", "either `at_most`"),
+        (BYTES | {"bounds": [HEALS]}, PROTOCOLS, "goal.bounds[0].share", "at most 0.89, or 25 seeds"),
+        (BYTES | {"bounds": [HEALS | {"share": 1}]}, PROTOCOLS, "goal.bounds[0].share", "cannot show"),
+        (BYTES | {"choose": ["protocl"]}, PROTOCOLS, "goal.choose[0]", "did you mean 'protocol'"),
+        (BYTES | {"choose": ["protocol"] * 2}, PROTOCOLS, "goal.choose[1]", "twice"),
+        (BYTES | {"choose": ["protocol.params.forget_s"]}, LEASES, "goal.choose[0]", "its first path"),
+        (BYTES | {"choose": ["radio"]}, RADIOS, "goal.minimise", "cannot be compared by “bytes sent”"),
+    ],
+)
+def test_a_goal_that_the_sweep_cannot_answer_is_refused(goal, axis, path, words):
+    with pytest.raises(ScenarioError) as caught:
+        sweep_with(goal, axis)
+    assert caught.value.path == path
+    assert words in str(caught.value)
+
+
+def test_a_goal_changes_the_sweep_only_by_the_metrics_that_it_adds():
+    plain, goal = sweep_with(None, repetitions=25), BYTES | {"bounds": [HEALS]}
+    added = sweep_with(goal, repetitions=25)
+    assert added.metrics == (*plain.metrics, "bytes", "healed_s")
+    assert sweep_id(added) == sweep_id(sweep_with(None, repetitions=25, metrics=added.metrics))
+    assert sweep_id(sweep_with(BYTES | {"minimise": "duplicates"}, repetitions=25)) == sweep_id(plain)
+    assert load_sweep(added.with_goal) == added
+
+
+def test_a_folder_accepts_every_goal_over_its_metrics_and_keeps_the_latest(tmp_path):
+    folder, first = Folder(tmp_path), sweep_with(BYTES | {"bounds": [{"metric": "delay_s", "at_most": 1}]})
+    folder.claim(first)
+    for goal in (BYTES | {"minimise": "delay_s"}, BYTES | {"minimise": "duplicates"}, None, BYTES):
+        sweep = with_recorded_metrics(sweep_with(goal), folder)
+        assert not folder.claim(sweep)
+        keep_goal(folder, sweep.goal)
+        assert read_goal(folder) == sweep_with(goal).goal
+    with pytest.raises(ScenarioError, match="not recorded in this sweep"):
+        with_recorded_metrics(sweep_with(BYTES | {"minimise": "air_time_s"}), folder)
+    (tmp_path / "goal.json").write_text("{")
+    assert read_goal(folder) is None
+
+
+def test_without_a_goal_the_metric_and_the_compared_axis_make_one():
+    sweep = sweep_with(None, LEASES, compare="protocol.params.forget_s")
+    choose = {"bounds": [], "choose": ["protocol.params.lease_s"]}
+    assert goal_of_metric(sweep, "duplicates").plain == {"minimise": "duplicates", **choose}
+    assert goal_of_metric(sweep, "delivery_ratio").plain == {"maximise": "delivery_ratio", **choose}
+    with pytest.raises(ScenarioError, match="not an axis"):
+        goal_of_metric(sweep, "duplicates", "radio")
