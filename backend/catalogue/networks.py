@@ -14,10 +14,11 @@ from engine.documents.wording import one_of
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
 from engine.networks.builtin import Builtin, catalogue
+from engine.networks.diameter import diameter_of
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats.notes import FORMS, NoteForm, NoteKind, kind_of
 from engine.networks.geo_origin import GeoOrigin
-from engine.networks.network import Network, hops_from
+from engine.networks.network import Network
 from engine.scenario.proposal import proposed_workload
 from engine.scenario.read_file import OpenedFile, open_file
 
@@ -30,7 +31,10 @@ class NetworkFacts(BaseModel):
     components: list[int] = Field(description="sizes of the connected components, largest first")
     degree: float = Field(description="mean number of neighbours")
     max_degree: int
-    diameter: int = Field(description="diameter of the largest component in hops: a lower bound, often exact")
+    diameter: int = Field(description="diameter of the largest component in hops")
+    is_diameter_exact: bool = Field(
+        description="false: the network is so large that `diameter` is a lower bound"
+    )
 
 
 class Drawing(BaseModel):
@@ -242,26 +246,13 @@ def facts(network: Network) -> NetworkFacts:
     """Return the network's numbers of nodes and links, its components, its degrees and its diameter."""
     components = network.components()
     degrees = [len(neighbours) for neighbours in network.adjacency]
+    diameter = diameter_of(components[0], network.adjacency)
     return NetworkFacts(
         nodes=network.n,
         links=len(network.links),
         components=[len(component) for component in components],
         degree=round(sum(degrees) / network.n, 3),
         max_degree=max(degrees),
-        diameter=_diameter(network, components[0]),
+        diameter=diameter.hops,
+        is_diameter_exact=diameter.is_exact,
     )
-
-
-def _diameter(network: Network, part: list[int]) -> int:
-    """Return a lower bound on the diameter of the component `part`.
-
-    It is the greatest depth of up to four breadth-first searches, each from the farthest node of the previous search.
-    """
-    start, longest = part[0], 0
-    for _ in range(4):
-        hops = hops_from(start, network.adjacency)
-        start = max(hops, key=lambda v: (hops[v], -v))
-        if hops[start] <= longest:
-            break
-        longest = hops[start]
-    return longest

@@ -90,7 +90,7 @@ def _topology(args: argparse.Namespace) -> int:
     )
     print(f"components  {len(facts.components):,} ({component_sizes} nodes)")
     print(f"degree      {facts.degree:.2f} on average, {facts.max_degree} at most")
-    print(f"diameter    about {facts.diameter} hops")
+    print(f"diameter    {'' if facts.is_diameter_exact else 'at least '}{facts.diameter} hops")
     for note in notes:
         print(escaped(f"note        {note}"))
     return 0

@@ -18,7 +18,7 @@
   let { draft, file: given }: { draft: Draft; file: FileNetwork } = $props()
   const file = $derived(given)
   const { network, topology, links, parts } = $derived(file)
-  const { nodes, diameter } = $derived(network.facts)
+  const { nodes, diameter, is_diameter_exact } = $derived(network.facts)
 
   const { hasOwnRange, usesOwnPowers, usesSignals, values } = $derived(draft.radio)
   const followsRadio = $derived(file.offered !== null && (hasOwnRange || usesOwnPowers))
@@ -30,7 +30,9 @@
   const notes = $derived(network.file_notes.filter(({ kind }) => !followsRadio || kind !== 'offered-range'))
   const linksText = $derived(
     `, ${plural(links.length / 2, 'link')}, mean degree ${(links.length / nodes).toFixed(1)}` +
-      (file.hasOtherRange ? '' : `, ${plural(diameter, 'hop')} across`),
+      (file.hasOtherRange
+        ? ''
+        : `, ${is_diameter_exact ? '' : 'at least '}${plural(diameter, 'hop')} across`),
   )
   $effect(() => {
     const [shown, asked] = [file, draft.radio.radio]

@@ -9,6 +9,7 @@
   import type { Preflight } from '../preflight.svelte'
   import type { Entry, Group } from '../entry'
   import { marksOf } from '../marks.svelte'
+  import { hasSignals } from '../radio/ownMesh'
   import Section from '../Section.svelte'
   import { networkTitle } from '../summary'
   import { MOST_NODES } from './drawingLimits'
@@ -23,6 +24,10 @@
   const isEditable = $derived(run.world.n > 0 && run.world.n <= MOST_NODES && !run.world.corners?.length)
   /** The editor starts from the present run, so it would lose the changes in these sections. */
   const unapplied = $derived(draft.changed.filter((section) => section !== 'network'))
+  /** A drawing has only nodes and links. */
+  const dropsMeasurements = (what: 'new' | 'current'): boolean =>
+    what === 'current' &&
+    (hasSignals(run.scenario?.topology) || Boolean(run.world.quality?.some((q) => q > 0 && q < 1)))
   /** The editor that opens once the user has accepted that loss. */
   let asked = $state<'new' | 'current' | null>(null)
 
@@ -48,7 +53,7 @@
   /** Returns the list entry that opens the network editor, after a confirmation if other changes would be lost. */
   const editor = (title: string, what: 'new' | 'current'): Entry => ({
     title,
-    choose: () => (unapplied.length ? (asked = what) : draw(what)),
+    choose: () => (unapplied.length || dropsMeasurements(what) ? (asked = what) : draw(what)),
   })
 
   const builtIn = $derived(
@@ -73,8 +78,13 @@
 <Section label="Networks" {groups}>
   {#if asked}
     <p role="alert">
-      The editor starts from the present run, without your changes under
-      {andList(unapplied.map((section) => SETUP_TITLES[section]))}. To keep them, start a new run first.
+      {#if dropsMeasurements(asked)}
+        The editor keeps the nodes and links, but not the delivery ratios or signals of the links.
+      {/if}
+      {#if unapplied.length}
+        The editor starts from the present run, without your changes under
+        {andList(unapplied.map((section) => SETUP_TITLES[section]))}. To keep them, start a new run first.
+      {/if}
     </p>
     <div class="buttons">
       <button type="button" class="outline" onclick={() => asked && draw(asked)}>
