@@ -26,6 +26,9 @@ class Param(Declared):
     name: str
     layer: str = Field(description="the layer it belongs to; empty: the protocol itself")
     kind: Literal["int", "float", "choice", "node", "text"]
+    group: Literal["timer", "setting", "limit"] = Field(
+        description="forms show timers first, and fold internal limits away"
+    )
     default: Any
     title: str
     help: str

@@ -100,6 +100,7 @@ FREE_COPIES_PARAM = Param(
     "The limit prevents message storms.",
     0,
     10_000,
+    is_limit=True,
 )
 
 

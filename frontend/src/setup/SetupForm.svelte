@@ -52,7 +52,8 @@
   function reveal(id: string): void {
     ui.advisedField = null
     const input = document.getElementById(id)
-    input?.closest('details')?.setAttribute('open', '')
+    for (let fold = input?.closest('details'); fold; fold = fold.parentElement?.closest('details'))
+      fold.open = true
     const group = input?.closest('.timers')
     if (group) group.scrollIntoView({ block: 'start' })
     else input?.scrollIntoView({ block: 'center' })

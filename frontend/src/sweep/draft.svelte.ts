@@ -86,6 +86,8 @@ export class Draft {
 
   /** What the server will choose for the omitted settings; empty: not known yet. */
   automatic = $state.raw<Ranges>({})
+  /** By path: why the scenario ignores a setting, as far as the server has said. */
+  private ignored = $state.raw<Record<string, string | undefined>>({})
   estimate = $state.raw<SweepEstimate | null>(null)
   /** Measures that the server offers; empty: not known yet. */
   measurable = $state.raw<string[]>([])
@@ -111,6 +113,8 @@ export class Draft {
         )
       : [],
   )
+  /** The fields that the form offers to vary. */
+  readonly offered = $derived(this.fields.filter(({ path }) => !this.ignored[path] || this.has(path)))
   private serverDefaults = $state.raw<string[]>([])
   readonly measured = $derived(
     this.metrics.length
@@ -429,6 +433,7 @@ export class Draft {
     } = document
     this.scenario.start(base)
     this.automatic = {}
+    this.ignored = {}
     this.axes = axes
     this.compare = compare ?? null
     this.metrics = metrics
@@ -489,13 +494,15 @@ export class Draft {
     }
   }
 
-  /** Requests the automatic values after a short delay; returns a function that cancels the request. */
+  /** Requests the automatic values and the ignored settings after a short delay; returns a function that cancels the request. */
   requestAutomatic(): () => void {
     return debounce(async (signal) => {
       if (!this.document) return
       // The estimate says what is wrong.
       const answer = await sweepsApi.automatic({ ...this.document, repetitions: 1 }, signal).catch(() => null)
-      if (!signal.aborted) this.automatic = answer?.values ?? {}
+      if (signal.aborted) return
+      this.automatic = answer?.values ?? {}
+      this.ignored = answer?.ignored ?? this.ignored
     }, SETTLED_MS)
   }
 

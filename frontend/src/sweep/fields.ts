@@ -5,13 +5,13 @@ import { mobilityOf } from '../run/mobility'
 import { isNumeric, paramValue } from '../run/paramText'
 import { radioFacts, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
+import { sortBy } from '../util/lists'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
-import { applies } from '../setup/radio/ownMesh'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 import { CHURN, CONDITIONS, conditionPath, isCalmStorm } from './conditions'
 import { eventText } from './questions/fault'
@@ -42,6 +42,8 @@ export interface SweepField {
   examples?: Value[]
   /** It is one of the paper's two conditions, which any run can get. */
   isCondition?: true
+  /** It is an internal limit of the protocol, which the list folds away. */
+  isLimit?: true
 }
 
 /** Fields that cannot vary: the sweep sets seeds, and a kind or a MAC decides which fields an object has. */
@@ -86,15 +88,12 @@ export function fieldsToVary(
     compositeField('topology', 'Network', networkOptions(written, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
     ...(protocols.length > 1 ? [protocolField(written, protocols)] : []),
-    ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base, nodes)) ?? []),
+    ...timersFirst(protocol?.params ?? []).flatMap(
+      (p) => (protocol && paramField(p, protocol, base, nodes)) ?? [],
+    ),
     compositeField('radio', 'Radio', radioOptions(written, schema, networks, radio), RADIOS_HELP),
     ...macField(radioModel, radio, radioOf(written)),
-    ...fields(
-      'radio',
-      'Radio',
-      fieldsWith(radioModel, radio).filter(({ name }) => applies(name, base.topology)),
-      base,
-    ),
+    ...fields('radio', 'Radio', fieldsWith(radioModel, radio), base),
     ...fields('mobility', 'Movement', part('mobility', mobilityOf(base).kind), base),
     ...(busy ? fields('workload', 'Traffic', fieldsOf(workload), base) : []),
     ...events(base, schema),
@@ -110,6 +109,10 @@ export function fieldsToVary(
     isAutomatic(field.path) ? Object.assign(field, { isAutomatic: true }) : field,
   )
 }
+
+const GROUPS: Param['group'][] = ['timer', 'setting', 'limit']
+const timersFirst = (params: readonly Param[]): Param[] =>
+  sortBy(params, ({ group }) => GROUPS.indexOf(group))
 
 const commandsOf = (schema: Schema): Variant[] => variants(schema, schema.properties?.['events']?.items)
 
@@ -248,6 +251,7 @@ function paramField(
     options: choices.length && p.optional ? [...choices, { value: null, label: 'none' }] : choices,
     ...(p.kind !== 'choice' && !isNumeric(p) && { listed: p }),
     ...((p.kind === 'node' || p.kind === 'text') && { examples: examplesOf(p, now(p), nodes) }),
+    ...(p.group === 'limit' && { isLimit: true }),
     base: now(p),
     help: [layer && `${layer}.`, p.help].filter(Boolean).join(' '),
     along: longer.map((of) => ({ path: `protocol.params.${of.name}`, base: Number(now(of)) })),

@@ -1787,8 +1787,10 @@ export interface NetworkFacts {
   /** mean number of neighbours */
   degree: number;
   max_degree: number;
-  /** diameter of the largest component in hops: a lower bound, often exact */
+  /** diameter of the largest component in hops */
   diameter: number;
+  /** false: the network is so large that `diameter` is a lower bound */
+  is_diameter_exact: boolean;
 }
 
 /** A format of network files or of movement files. */
@@ -1968,6 +1970,8 @@ export interface Param {
   /** the layer it belongs to; empty: the protocol itself */
   layer: string;
   kind: 'int' | 'float' | 'choice' | 'node' | 'text';
+  /** forms show timers first, and fold internal limits away */
+  group: 'timer' | 'setting' | 'limit';
   default: unknown;
   title: string;
   help: string;

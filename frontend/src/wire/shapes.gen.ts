@@ -294,7 +294,7 @@ export const SHAPES = {
 
   NamedNeighbour: {"node": "number", "name": "string"},
 
-  NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number"},
+  NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number", "is_diameter_exact": "boolean"},
 
   NetworkFormat: {"name": "string", "title": "string", "writable": "boolean", "extensions": {"list": "string"}, "has_columns": "boolean", "moves": "boolean"},
 
@@ -326,7 +326,7 @@ export const SHAPES = {
 
   OwnValues: {"roles": {"list": {"any": ["string", "null"]}}, "tx_dbm": {"list": "number"}, "gain_dbi": {"list": "number"}, "antenna_height_m": {"list": "number"}, "uses_heights": "boolean", "has_signals": "boolean", "snr_db": {"list": {"any": ["number", "null"]}}, "noise_dbm": {"any": ["number", "null"]}},
 
-  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_size": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}, "functions": {"any": ["undefined", {"any": [{"map": {"list": "string"}}, "null"]}]}},
+  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "group": {"is": ["timer", "setting", "limit"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_size": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}, "functions": {"any": ["undefined", {"any": [{"map": {"list": "string"}}, "null"]}]}},
 
   PassedSearch: {"family": "string", "title": "string", "complete": "boolean", "bounds": "string", "cases": "number", "states": "number"},
 

@@ -19,19 +19,13 @@
   const { chosen, clash } = $derived(choice)
 
   /** The timers that the chart of a repair has opened stand together, before the other parameters. */
-  const groups = $derived.by(() => {
-    const { step = '', names = [] } = choice.timers ?? {}
-    const others = chosen.params.filter(({ name }) => !names.includes(name))
-    const timers = names.flatMap((name) => chosen.params.filter((p) => p.name === name))
-    return [
-      { title: `Timers of the step “${step}”`, params: timers, isAsked: true },
-      ...[{ name: '', title: '' }, ...chosen.layers].map(({ name, title }) => ({
-        title,
-        params: others.filter(({ layer }) => layer === name),
-        isAsked: false,
-      })),
-    ].filter(({ params }) => params.length)
-  })
+  const asked = $derived(
+    (choice.timers?.names ?? []).flatMap((name) => chosen.params.filter((p) => p.name === name)),
+  )
+  const inGroup = (group: Param['group']): Param[] =>
+    chosen.params.filter((p) => p.group === group && !asked.includes(p))
+  const limits = $derived(inGroup('limit'))
+  const limitsSet = $derived(limits.filter(({ name }) => name in choice.params).length)
   const automatic = $derived(choice.automatic())
   const note = $derived(
     Object.entries({ set: choice.params, automatic })
@@ -84,6 +78,9 @@
   /** An error must not hide in the folded form. */
   let open = $state(untrack(() => choice.lack !== ''))
   $effect(() => void (clash && (open = true)))
+  let showsLimits = $state(untrack(() => choice.lack !== ''))
+  const isWarned = (p: Param): boolean => choice.cautions.some(({ params }) => params[0] === p.name)
+  $effect(() => void (limits.some((p) => clashes(p) || isWarned(p)) && (showsLimits = true)))
 </script>
 
 {#snippet other(p: Param, value: unknown)}
@@ -130,6 +127,44 @@
   </div>
 {/snippet}
 
+{#snippet inputs(params: Param[])}
+  {#each params as p (p.name)}
+    {#if isNumeric(p)}
+      <NumberField
+        id="param-{p.name}"
+        label={p.title}
+        unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
+        lo={p.lo}
+        hi={p.hi}
+        integer={p.kind === 'int'}
+        help="{p.help} {rangeText(p)}."
+        placeholder={omitted(p)}
+        bind:value={
+          () => (choice.params[p.name] ?? null) as number | null, (value) => choice.set(p, value ?? undefined)
+        }
+      />
+    {:else}
+      {@render other(p, choice.params[p.name])}
+    {/if}
+    {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
+    {#each choice.cautions.filter(({ params }) => params[0] === p.name) as { detail, text }, k (k)}
+      <Warning text={detail?.text ?? text} />
+    {/each}
+  {/each}
+{/snippet}
+
+{#snippet byLayer(all: Param[], heading: string)}
+  {#each [{ name: '', title: '' }, ...chosen.layers] as { name, title } (name)}
+    {const params = $derived(all.filter(({ layer }) => layer === name))}
+    {#if params.length}
+      <fieldset class="stack">
+        <legend class="subheading">{title ? `${heading}: ${title}` : heading}</legend>
+        {@render inputs(params)}
+      </fieldset>
+    {/if}
+  {/each}
+{/snippet}
+
 {#if choice.mayHaveWeakLinks && chosen.params.some(({ role }) => role === 'quality_in')}
   <LinkSelection {choice} />
 {/if}
@@ -146,37 +181,20 @@
 {/if}
 <Fold title="Parameters" {note} bind:open>
   {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
-  {#each groups as { title, params, isAsked }, k (k)}
-    <fieldset class={['stack', isAsked && 'timers']}>
-      {#if title}<legend class="subheading">{title}</legend>{/if}
-      {#each params as p (p.name)}
-        {#if isNumeric(p)}
-          <NumberField
-            id="param-{p.name}"
-            label={p.title}
-            unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
-            lo={p.lo}
-            hi={p.hi}
-            integer={p.kind === 'int'}
-            help="{p.help} {rangeText(p)}."
-            placeholder={omitted(p)}
-            bind:value={
-              () => (choice.params[p.name] ?? null) as number | null,
-              (value) => choice.set(p, value ?? undefined)
-            }
-          />
-        {:else}
-          {@render other(p, choice.params[p.name])}
-        {/if}
-        {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
-        {#each choice.cautions.filter(({ params }) => params[0] === p.name) as { detail, text }, k (k)}
-          <Warning text={detail?.text ?? text} />
-        {/each}
-      {/each}
+  {#if asked.length}
+    <fieldset class="stack timers">
+      <legend class="subheading">Timers of the step “{choice.timers?.step}”</legend>
+      {@render inputs(asked)}
     </fieldset>
-  {:else}
-    <p class="about">{chosen.title} has no parameters.</p>
-  {/each}
+  {/if}
+  {@render byLayer(inGroup('timer'), 'Timers')}
+  {@render byLayer(inGroup('setting'), 'Settings')}
+  {#if limits.length}
+    <Fold title="Internal limits" note={limitsSet ? `${limitsSet} set` : ''} bind:open={showsLimits}>
+      {@render byLayer(limits, 'Limits')}
+    </Fold>
+  {/if}
+  {#if !chosen.params.length}<p class="about">{chosen.title} has no parameters.</p>{/if}
 </Fold>
 
 <style>

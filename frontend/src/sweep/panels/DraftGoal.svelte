@@ -47,6 +47,10 @@
     align-items: center;
     gap: 8px;
   }
+  .goal > :global(.sentence) {
+    flex: 0 1 auto;
+    min-width: 0;
+  }
   .goal > button {
     flex: none;
   }

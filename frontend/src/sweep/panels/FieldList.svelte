@@ -13,7 +13,11 @@
   /** With `only`, it lists only these parameters, and has no search. */
   let { draft, only }: { draft: Draft; only?: ((field: SweepField) => boolean) | undefined } = $props()
   let text = $state('')
-  const offered = $derived(only ? draft.fields.filter(only) : draft.fields)
+  let showsLimits = $state(false)
+  /** A search also finds the limits that are folded away. */
+  const isFolded = ({ isLimit, path }: SweepField): boolean =>
+    Boolean(isLimit) && !showsLimits && !text.trim() && !draft.has(path)
+  const offered = $derived(only ? draft.offered.filter(only) : draft.offered)
   const groups = $derived(groupsOf(matchingFields(offered, text), ({ group }) => group))
 
   const allowed = (f: SweepField): string =>
@@ -59,7 +63,7 @@
     {const { group } = $derived(fields[0])}
     <section aria-label={group}>
       <h3>{group}</h3>
-      {#each fields as field (field.path)}
+      {#each fields.filter((field) => !isFolded(field)) as field (field.path)}
         {const chosen = $derived(draft.has(field.path))}
         <button
           class="field"
@@ -87,6 +91,11 @@
           </div>
         {/if}
       {/each}
+      {#if !text.trim() && fields.some(({ isLimit }) => isLimit)}
+        <button class="ghost limits" aria-expanded={showsLimits} onclick={() => (showsLimits = !showsLimits)}>
+          <Icon name="chevron" small />Internal limits
+        </button>
+      {/if}
     </section>
   {:else}
     {#if draft.fields.length}
@@ -115,6 +124,13 @@
   .search input {
     padding-left: 34px;
     background: var(--panel);
+  }
+  .limits {
+    width: fit-content;
+    margin: 4px 0 0 -10px;
+  }
+  .limits[aria-expanded='true'] :global(.ic) {
+    rotate: 180deg;
   }
   .groups {
     display: grid;

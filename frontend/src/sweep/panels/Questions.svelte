@@ -165,6 +165,7 @@
   }
   .own > button + button {
     border-left: 1px solid var(--line);
+    border-radius: 0;
   }
   .own :global(.ic) {
     flex: none;

@@ -17,6 +17,7 @@ import { timingOf } from './timing'
 export const CHOICE_QUESTION = 'Which protocol should I use?'
 /** The paper's protocol, its tree and its baseline. */
 const RIVALS = ['psvr', 'shen', 'flooding']
+const TIMERS_NOTE = 'Each protocol keeps its own timers, and other timers may change the answer.'
 /** These multiply the automatic rate of publications, so that they also suit slow radios. */
 const FACTORS = { rate: [1, 4, 16], flaps: [0, 1, 10] }
 const OWN_RATE_FACTORS = [0.25, 1, 4]
@@ -64,7 +65,7 @@ export function choiceQuestion(situation: Situation): Question | null {
     : 'Random nodes publish and subscribe, so that the rate can vary.'
   return {
     varies: 'The cheapest protocol that delivers 95 %, for each rate and each level of instability.',
-    notes: [...setting.notes, trafficNote, leftOutNote(situation)].filter(Boolean),
+    notes: [...setting.notes, trafficNote, leftOutNote(situation), TIMERS_NOTE].filter(Boolean),
     document,
   }
 }

@@ -18,6 +18,7 @@ import { runsOf } from '../document'
 import type { ListAxis, SweepDocument } from '../document'
 import { fieldsToVary, titleOfPath } from '../fields'
 import { pageOf } from '../pageFixture'
+import { choiceQuestion } from './choice'
 import { failureQuestion, whyNoFailures } from './failure'
 import { questionsAbout } from './questions'
 import type { Question } from './questions'
@@ -92,6 +93,7 @@ const withFragile = starts.flatMap((one) => [
 ])
 for (const one of withFragile) ask(one)
 for (const one of starts) if (!whyNoFailures(situationAt(one))) failureQuestion(situationAt(one))
+for (const one of starts) choiceQuestion(situationAt(one))
 answer(requests)
 requests = null
 
@@ -140,6 +142,23 @@ describe('the ready questions', () => {
       .filter((one) => !whyNoFailures(situationAt(one)))
     const documents = offered.map((one) => failureQuestion(situationAt(one)).document)
     const problems = engine<(string | null)[]>('check', documents)
+    expect(
+      offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
+    ).toEqual([])
+    expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
+  }, 120_000)
+
+  it('include the choice of a protocol, which the server accepts for edited runs and the first visit', () => {
+    const offered = starts
+      .filter(({ group, title }) => group === 'run' || title === 'first-visit')
+      .flatMap((one) => {
+        const question = choiceQuestion(situationAt(one))
+        return question ? { title: one.title, document: question.document } : []
+      })
+    const problems = engine<(string | null)[]>(
+      'check',
+      offered.map(({ document }) => document),
+    )
     expect(
       offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
     ).toEqual([])
