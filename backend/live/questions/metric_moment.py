@@ -38,7 +38,8 @@ def moment_search(
 
     def search() -> MetricMoment:
         deadline = cpu_time() + MOST_CPU_S
-        run = snapshots.run_towards(scenario, 0.0)  # a later snapshot lacks the earlier samples
+        # The replay begins at time 0, because a later snapshot lacks the earlier samples.
+        run = snapshots.compiled(scenario, 0.0, scenario.duration_s) or snapshots.run_towards(scenario, 0.0)
         # A run without engine events still takes samples, so a slice is also limited in virtual time.
         while not run.advance(min(scenario.duration_s, run.now + 10), SLICE) or run.now < scenario.duration_s:
             if cpu_time() > deadline:

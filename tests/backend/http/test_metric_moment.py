@@ -50,6 +50,22 @@ def test_the_moment_does_not_depend_on_how_far_the_session_has_simulated(server)
 
 
 @pytest.mark.hosts("local")
+def test_a_long_run_is_searched_on_the_compiled_engine_with_the_same_result(server, monkeypatch):
+    Run(load_scenario(DOCUMENT), engine="compiled")  # fills the cache
+    engines, moment_of = [], metric_moment.moment_of
+    monkeypatch.setattr(
+        metric_moment, "moment_of", lambda x, y: engines.append(x.run.engine) or moment_of(x, y)
+    )
+    path = (
+        f"/api/sessions/{server.create({'scenario': DOCUMENT, 'play': False})['id']}/moment?metric=healed_s"
+    )
+    expected = server.http.get(path).json()
+    monkeypatch.setattr("backend.live.timeline.snapshots.LONG_EVENTS", 100)
+    assert server.http.get(path).json() == expected
+    assert engines == ["interpreted", "compiled"]
+
+
+@pytest.mark.hosts("local")
 def test_the_replay_for_a_moment_ends_at_its_limit_and_when_nobody_wants_it(server, monkeypatch):
     session = server.create({"scenario": DOCUMENT, "play": False})
     id = session["id"]
