@@ -68,3 +68,16 @@ def test_the_search_by_blocks_finds_each_close_pair_exactly_once(nodes: range) -
     close = [(v, w) for v, w in combinations(range(150), 2) if dist(points[v], points[w]) <= 30.0]
     found = sorted((min(pair), max(pair)) for pair in zip(a.tolist(), b.tolist(), strict=True))
     assert found == [(v, w) for v, w in close if v in nodes or w in nodes]
+
+
+@pytest.mark.parametrize("shadowing_db", [0.0, 4.0, 12.0])
+def test_leaving_out_pairs_by_an_upper_bound_loses_no_audible_pair(shadowing_db: float) -> None:
+    radio, draw = LogDistance(kind="log-distance", shadowing_db=shadowing_db), Stream(3, "wide")
+    positions = [(1500 * draw.uniform(), 1500 * draw.uniform(), 0.0) for _ in range(150)]
+    reach_m = radio.reach_m(radio.tx_dbm + 4 * shadowing_db - radio.weakest_dbm)
+    pairs = [(v, w) for v, w in combinations(range(150), 2) if dist(positions[v], positions[w]) <= reach_m]
+    powers = zip(pairs, radio.mean_powers(7, positions, pairs), strict=True)
+    audible = {pair: mw for pair, mw in powers if mw >= scalar.milliwatts(radio.weakest_dbm)}
+    assert len(audible) > 100
+    heard = {(v, w): mw for v, row in enumerate(radio.gain(7, positions)) for w, mw in row if v < w}
+    assert heard == audible
