@@ -182,7 +182,7 @@ class _SearchSpace:
 
     def _events(self, start: Start) -> Iterator[dict[str, Any]]:
         """Yield the scenario's events, followed by the `corrupt` events that set this initial state."""
-        yield from self.base["events"]
+        yield from self.base.get("events", ())
         for node, values in start.items():
             for (layer, name, _), value in zip(self.kinds, values, strict=True):
                 where = {"node": node, "layer": layer, "field": name, "value": value}

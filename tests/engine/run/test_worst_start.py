@@ -37,6 +37,12 @@ def test_the_worst_start_search_finds_a_state_at_least_as_slow_to_recover_as_ran
 
 
 @pytest.mark.slow
+def test_the_search_takes_a_scenario_without_events() -> None:
+    found = worst({name: value for name, value in BASE.items() if name != "events"}, tries=2)
+    assert rounds_of(found.document) == found.rounds
+
+
+@pytest.mark.slow
 def test_replaying_the_worst_initial_state_takes_the_reported_rounds_to_stabilise() -> None:
     found = worst(BASE, tries=6, seed=3)
     assert rounds_of(found.document) == found.rounds
