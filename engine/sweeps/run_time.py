@@ -9,15 +9,16 @@ from statistics import fmean
 
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.core.warning_kinds import RunWarning
+from engine.registry import protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.engine_choice import uses_compiled_code
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import need_judges
 
 EVENTS_PER_SLICE = 2_000
-SPEEDUP = {"interpreted": 1.0, "compiled": 25.0, "routes": 4_000.0}
-"""How much faster each method is than the interpreted engine, on any machine. Measured for `compiled`: 23 at 50 nodes
-and 46 at 400 (PSVR)."""
+SPEEDUP = {"interpreted": 1.0, "compiled": 15.0, "routes": 4_000.0}
+"""About how much faster each method simulates a whole run than the interpreted engine, on any machine."""
 MIN_RUN_S = 0.0015
 """The fixed cost of every run: checking its document and writing its row."""
 
@@ -45,21 +46,31 @@ def mean_seconds(samples: Sequence[Sample]) -> float | None:
 
 
 def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float]) -> Sample:
-    """Simulate a run for up to about `max_s`, and extrapolate its duration. A run that stalls at time 0 has failed."""
+    """Simulate a run for up to about `max_s`, and extrapolate its duration. A run that stalls at time 0 has failed.
+
+    The set-up and the commands of time 0 happen only once, and may take longer than `max_s`, so they are timed apart.
+    """
     method = sweep.method
     if method == "auto":
         method = "compiled" if uses_compiled_code(sweep, number) else "interpreted"
     started_at = clock()
     try:
-        run = Run(load_scenario(sweep.document(number)), trace="none", drawn=False)
-        warnings = run.warnings()
-        set_up_at, duration_s = clock(), run.scenario.duration_s
-        while not run.advance(duration_s, EVENTS_PER_SLICE) and clock() - started_at < max_s:
+        scenario = load_scenario(sweep.document(number))
+        if method == "compiled" and not protocol(scenario.protocol.name).compiled:
+            speedup = 1.0
+        else:
+            speedup = SPEEDUP[method]
+        # The interpreted judges say little about the compiled judges, and take seconds for many subscriptions.
+        run = Run(scenario, trace="none", drawn=False, judged=speedup == 1.0 and need_judges(sweep.metrics))
+        warnings, duration_s = run.warnings(), run.scenario.duration_s
+        run.advance(0.0, EVENTS_PER_SLICE)
+        set_up_at = clock()
+        deadline = max(started_at + max_s, set_up_at + max_s / 2)
+        while not run.advance(duration_s, EVENTS_PER_SLICE) and clock() < deadline:
             pass
     except (ScenarioError, ProtocolBug, OutsideSubset):
         return Sample(method, None)
     if run.now <= 0.0:
         return Sample(method, None)
-    speedup = 1.0 if method == "compiled" and not run.protocol.compiled else SPEEDUP[method]
     simulation_s = (clock() - set_up_at) * duration_s / run.now / speedup
     return Sample(method, MIN_RUN_S + set_up_at - started_at + simulation_s, warnings)
