@@ -3,6 +3,7 @@
 from typing import get_args
 
 from engine.commands.registry import COMMANDS
+from engine.commands.storm import follows_traffic
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.run.records.recoveries import Recovery
 from engine.run.state import RunState
@@ -77,7 +78,9 @@ def _not_final(run: RunState, fault: Recovery) -> str:
     last = run.recoveries.last_fault
     if fault.end is None or run.is_final(last):
         return ""
+    lasts_to_end = any(follows_traffic(event) for event in run.scenario.events)
+    remedy = "Let the fault storm end earlier, with a duration_s" if lasts_to_end else "Simulate for longer"
     return (
         f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - last.t:.3g} s "
-        f"after its last fault at {last.t:g} s, whose effects may not have shown yet. Simulate for longer."
+        f"after its last fault at {last.t:g} s, whose effects may not have shown yet. {remedy}."
     )
