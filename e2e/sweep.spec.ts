@@ -310,6 +310,21 @@ test.describe('a sweep', () => {
     await sentence.getByRole('checkbox', { name: 'Flooding', exact: true }).check()
     await sentence.getByRole('checkbox', { name: 'MPL', exact: true }).check()
     await expect(sentence).toContainText('Compare 3 protocols')
+    await page.keyboard.press('Escape')
+
+    await test.step('a run without a storm can vary unstable links, and get a goal', async () => {
+      const search = page.getByRole('searchbox', { name: 'Search parameters' })
+      await expect(page.getByRole('button', { name: /^Delay/ })).toBeVisible()
+      await expect(page.getByRole('button', { name: /^Worst delay|^Free copies/ })).toHaveCount(0)
+      await search.fill('flap')
+      await page.getByRole('button', { name: /^Link flaps/ }).click()
+      await expect(page.getByRole('textbox', { name: 'Values of Link flaps' })).toHaveValue('0, 0.1, 0.3, 1')
+      await page.getByRole('button', { name: 'Add a goal' }).click()
+      await expect(page.getByTestId('goal-sentence')).toContainText(/3 protocols.*95 % delivered/s)
+      await expect(page.getByText(/^12 × 60 seeds, (compiled|interpreted), /)).toBeVisible({
+        timeout: 60_000,
+      })
+    })
   })
 
   test('of an imported network gets traffic, and adjusts parameters that depend on the swept one @slow', async ({
