@@ -34,5 +34,5 @@ class Publish(Request):
         return simulation.topics.event(self.about)
 
     def ask(self, simulation: World, v: int, number: int) -> None:
-        """Make node v publish the channel or content with this number."""
-        simulation.publish(v, number, self.data)
+        """Log that node v publishes the channel or content with this number."""
+        simulation.publish(self.t, v, number, self.data)

@@ -91,7 +91,7 @@ class Request(Command):
             raise ScenarioError(f"{path}.node", self.node, allowed, problem)
 
     def apply(self, simulation: World, index: int) -> None:
-        """Pass the request to its node, with the number that identifies its filter or event. A failed node ignores it."""
+        """Record the request, or that a failed node ignores it. The engine passes it to its node (`engine.run.agenda`)."""
         v = simulation.network.index(self.node)
         number = self.number(simulation)
         if simulation.is_alive(v):
@@ -104,5 +104,5 @@ class Request(Command):
         return simulation.topics.filter(self.about)
 
     def ask(self, simulation: World, v: int, number: int) -> None:
-        """Pass the request to node v. `number` identifies its filter or event."""
+        """Record the request to node v. `number` identifies its filter or event."""
         raise NotImplementedError

@@ -36,7 +36,7 @@ class _Subscription(Request):
             simulation.check_records()
 
     def ask(self, simulation: World, v: int, number: int) -> None:
-        """Make node v subscribe to, or unsubscribe from, the channel or filter with this number."""
+        """Record that node v subscribes to, or unsubscribes from, the channel or filter with this number."""
         simulation.subscribe(v, number, self.on)
 
 

@@ -9,8 +9,8 @@ from engine.compiled.kernel import NEED_WORDS, WORDS
 from engine.compiled.simulator import CompiledSimulator
 from engine.core.message_copy import MessageCopy
 
-LEFT_OUT = {"trace", "traced", "watched", "offset", "streams", "ratio_guide"}
-"""Arrays that only serve a reader, or follow from network and seed."""
+LEFT_OUT = {"trace", "traced", "watched", "steps", "offset", "streams", "ratio_guide"}
+"""Arrays that only serve a reader or a single call, or follow from network and seed."""
 _BLOCK_BYTES = 65_536
 
 

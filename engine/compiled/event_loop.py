@@ -32,6 +32,7 @@ from engine.compiled.kernel import (
     FREE,
     HANDLING,
     HEAD,
+    IN_STEP,
     IS_HEAP,
     L_BACK,
     L_NODE,
@@ -46,11 +47,16 @@ from engine.compiled.kernel import (
     PREFETCHED,
     PUBLICATION,
     RECEIVERS,
+    S_DEPTH_LIMIT,
+    S_SAMPLED,
     SAMPLE_NOW,
     SAMPLE_S,
     SAMPLES,
     SAMPLING,
     SEQ,
+    STEP_EVENTS,
+    STEPS,
+    STEPS_BEGUN,
     STOP_AT,
     TAIL,
     TICKS,
@@ -60,13 +66,16 @@ from engine.compiled.kernel import (
     Int,
     add_word,
     begin_handling,
+    begin_step,
     bucket_at,
     count_frame,
     first_entry,
     inlined,
     is_split,
+    is_step_due,
     nearly_full,
     not_inlined,
+    pause_time,
     publication_in,
     push,
     record_drop,
@@ -148,6 +157,11 @@ def prefetch_hops(net: Any) -> None:
 
 def take_sample(st: Any, net: Any, truth: Any, t: float) -> None:
     """Record how many variables of each layer differ from `truth` at time t. This is a stub for a generated function."""
+    raise NotImplementedError
+
+
+def needs_attention(st: Any, depth_limit: float) -> bool:
+    """Return whether a table is too small, or a node is at this depth. This is a stub for a generated function."""
     raise NotImplementedError
 
 
@@ -370,11 +384,17 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     """Simulate all events up to and including `until`, and take the samples that are due up to `sample_until`.
 
     `state` has the variables of the nodes, `arrays` is `net`, and `known` is the ground truth for the samples.
+    The steps in `net.steps` are taken on the way, as `Engine.play` describes.
 
     Returns DONE, FULL or STOPPED. Raises Fault.
     """
     st, net, truth = reference(state), reference(arrays), reference(known)
     k = net.k
+    if is_step_due(net):
+        if nearly_full(net):
+            return FULL
+        begin_step(net)
+    pause = pause_time(net, until)
     while True:
         if nearly_full(net) or pools_nearly_full(st):
             return FULL
@@ -404,23 +424,36 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
                 t = arrival
             else:
                 f = -1
-        if k[EVENTS] >= k[STOP_AT]:
+        if k[EVENTS] >= k[STOP_AT] and k[IN_STEP] == 0:
             return STOPPED  # before the samples of later moments
         # Take the periodic samples that are due before the next event.
         if k[SAMPLING] == 1:
             sample_time = (k[TICKS] + 1) * net.clock[SAMPLE_S]
-            while sample_time < t and sample_time <= sample_until:
+            while sample_time < t and sample_time <= sample_until and sample_time <= pause:
                 if k[SAMPLES] == len(net.sample_t):
                     return FULL
                 take_sample(st, net, truth, sample_time)
                 k[TICKS] += 1
                 sample_time = (k[TICKS] + 1) * net.clock[SAMPLE_S]
-        if t > until or (x < 0 and f < 0):
-            if k[SAMPLE_NOW] == 1:
+        if t > pause or (x < 0 and f < 0):
+            # All events up to the pause are simulated. A step ends or begins now, or else the call ends.
+            is_sampled = k[SAMPLE_NOW] == 1
+            if k[IN_STEP] == 1:
+                is_sampled = net.steps[k[STEPS_BEGUN] - 1][S_SAMPLED] == 1 and pause <= sample_until
+            if is_sampled:
                 if k[SAMPLES] == len(net.sample_t):
                     return FULL
-                take_sample(st, net, truth, until)
-            return DONE
+                take_sample(st, net, truth, pause)
+            net.clock[NOW] = max(net.clock[NOW], pause)
+            if k[IN_STEP] == 1:
+                k[IN_STEP] = 0
+                k[STEP_EVENTS] += k[EVENTS]
+            elif k[STEPS_BEGUN] == k[STEPS] or needs_attention(st, net.steps[k[STEPS_BEGUN]][S_DEPTH_LIMIT]):
+                return DONE
+            else:
+                begin_step(net)
+            pause = pause_time(net, until)
+            continue
         k[EVENTS_BEFORE] = k[EVENTS]
         if f >= 0:
             receive_frame(st, net, f)

@@ -22,7 +22,8 @@ from engine.compiled.memory import view
 from engine.compiled.snapshot import compilable
 from engine.core.medium.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
-from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
+from engine.core.steps import AHEAD, APPLIED, LOOK
+from engine.core.trace import COMMAND, DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 from engine.core.underlay import access_works
 
 FIELDS = (
@@ -35,6 +36,7 @@ FIELDS = (
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
     *("delayed", "split"),  # see engine.interpreted.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
+    "steps",  # a row for each `engine.core.steps.Step`
     *("counts", "messages_by", "transmitted", "sent_by", "dropped", "travel"),  # counters
     *("traffic", "radio_s", "sizes"),  # see engine.core.medium.meter
     "words",  # of the digest, not yet hashed
@@ -58,7 +60,9 @@ TRACING, TRACE_END = range(41, 43)
 EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
 EMPTY_FRAMES = 44  # see `Engine.empty_frames`
 CHANNELS = 45  # how many channels the state has room for
-NUMBERS = 46
+STEPS, STEPS_BEGUN, STEP_EVENTS = range(46, 49)  # the rows of `steps` in use, and the fields of `Played`
+IN_STEP = 49  # whether the latest step that has begun is not over; the budget does not apply then
+NUMBERS = 50
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
 RECORD = 8  # numbers of a record in `trace`, without its message
@@ -70,6 +74,9 @@ H_ENTRY = (
     2  # of `heap`, whose rows begin with a copy of the entry's `due`: comparing them needs no other memory
 )
 E_NODE, E_SLOT, E_KIND, E_SIZE = range(4)  # of the row of a local message
+S_TIME, S_ACTION, S_COMMAND, S_SAMPLED, S_NODE, S_KIND, S_TOPIC, S_PUBLICATION, S_DEPTH_LIMIT = range(
+    9
+)  # of `steps`
 C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy, sorted by sender
 C_DISORDER = 4  # the first of its further columns, which hold its `disorder` with each kind of message
 # Of `link`: neighbour, its slot for this link (of all, its own), whether it works.
@@ -778,3 +785,48 @@ def new_entry(net: Any, v: int, kind: int, delay: float, size: int) -> Int:
     row[E_NODE], row[E_SLOT], row[E_KIND], row[E_SIZE] = v, NONE, kind, size
     k[SEQ] += 1
     return x
+
+
+# --- steps
+
+
+@inlined
+def pause_time(net: Any, until: float) -> float:
+    """Return up to which time events are simulated before a step begins or ends, or `until` if no step is left."""
+    i = net.k[STEPS_BEGUN] - net.k[IN_STEP]
+    return net.steps[i][S_TIME] if i < net.k[STEPS] else until
+
+
+@inlined
+def is_step_due(net: Any) -> bool:
+    """Return whether the first step must begin before any event is simulated."""
+    return net.k[STEPS_BEGUN] == 0 and net.k[STEPS] > 0 and net.steps[0][S_ACTION] > AHEAD
+
+
+@not_inlined
+def begin_step(net: Any) -> None:
+    """Begin the next step: record its command, and queue its request at its node."""
+    k = net.k
+    step = net.steps[k[STEPS_BEGUN]]
+    k[STEPS_BEGUN] += 1
+    if step[S_ACTION] == LOOK:
+        return
+    k[IN_STEP] = 1
+    k[STEP_EVENTS] -= k[EVENTS]
+    if step[S_ACTION] == APPLIED:
+        return
+    command, v, publication = np.int64(step[S_COMMAND]), np.int64(step[S_NODE]), np.int64(step[S_PUBLICATION])
+    add_word(net, np.int64(COMMAND))
+    add_word(net, np.int64(net.clock[NOW] * 1e9))
+    add_word(net, command)
+    if k[TRACING] != OFF:
+        add_record(net, (COMMAND, command, NONE, NONE, NONE, NONE), np.int64(0))
+    if v == NONE:
+        return
+    x = new_entry(net, v, np.int64(step[S_KIND]), 0.0, np.int64(0))
+    row = net.local[x - k[TIMERS]]
+    row[E_SIZE + 1] = np.int64(step[S_TOPIC])
+    if publication:
+        row[E_SIZE + 2] = k[PUBLICATIONS] = publication
+        net.received[publication][v] = 1  # the publisher has it after 0 hops
+    push(net, x)

@@ -12,6 +12,7 @@ OverflowError. Negative indices do not wrap: in plug-ins, and with RINGCAST_BOUN
 
 import operator
 from collections.abc import Callable
+from functools import cached_property
 from itertools import pairwise
 from typing import Any
 
@@ -434,10 +435,14 @@ class Flat:
     def __init__(self, data: NDArray[Any], *offsets: NDArray[np.int32]) -> None:
         """Wrap the array `data`. The subclasses for tables also get the `offsets` of their rows, the outer axis first."""
         self.data, self.offsets = data, offsets
-        stride = data.strides[0] or data.itemsize  # an empty array has none, and would need code of its own
-        self._numba_type_ = self.kind(from_dtype(data.dtype), stride)
         # The values of the compiled type, in the order of its `parts`; arrays do not move in memory.
         self.addresses = (data.ctypes.data, len(self), *(x.ctypes.data for x in offsets))
+
+    @cached_property
+    def _numba_type_(self) -> Any:
+        """The type in compiled code, which numba asks for only before it loads or compiles code."""
+        # An empty array has no stride, and would need code of its own.
+        return self.kind(from_dtype(self.data.dtype), self.data.strides[0] or self.data.itemsize)
 
     def __len__(self) -> int:
         return len(self.offsets[0]) - 1 if self.offsets else len(self.data)

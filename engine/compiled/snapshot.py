@@ -73,18 +73,23 @@ class _Reads:
 
     def __init__(self) -> None:
         self._getters: list[Callable[[], Any]] = []
-        self._values: list[Any] = []
+        self._values: dict[
+            tuple[Any, ...], Any
+        ] = {}  # by the getter's function, and the ids of its arguments
         self.arrays: list[tuple[Any, Any]] = []  # each with its copy
 
     def __call__(self, get: Callable[..., Any], *arguments: Any) -> Any:
-        """Return `get(*arguments)`, and note it."""
-        self._getters.append(getter := partial(get, *arguments))
-        self._values.append(value := getter())
-        return value
+        """Return `get(*arguments)`, and note it. Many functions read the same name, which is noted once."""
+        if (key := (get, *map(id, arguments))) not in self._values:
+            self._values[key] = (getter := partial(get, *arguments))()
+            self._getters.append(getter)
+        return self._values[key]
 
     def are_current(self) -> bool:
         """Return whether every name still refers to the same object, and every array still has the same content."""
-        return all(map(is_, map(call, self._getters), self._values)) and all(
+        if not (self._getters or self.arrays):
+            return True
+        return all(map(is_, map(call, self._getters), self._values.values())) and all(
             (x.dtype, x.shape, x.tobytes()) == (y.dtype, y.shape, y.tobytes()) for x, y in self.arrays
         )
 

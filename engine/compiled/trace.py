@@ -13,9 +13,9 @@ import numpy as np
 
 from engine.compiled.codegen import Stack
 from engine.compiled.kernel import RECORD, TRACE_END
-from engine.core.trace import AIRBORNE, DELIVER, DROP, RECV, ROUTE, SEND, Record
+from engine.core.trace import AIRBORNE, COMMAND, DELIVER, DROP, RECV, ROUTE, SEND, Record
 
-NUMBERS = {RECV: 4, DROP: 5, DELIVER: 4, ROUTE: 3}
+NUMBERS = {RECV: 4, DROP: 5, DELIVER: 4, ROUTE: 3, COMMAND: 1}
 """How many numbers follow the code and the time in each kind of record that has no message."""
 
 

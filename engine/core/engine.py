@@ -11,6 +11,7 @@ from engine.core.medium.meter import Meter
 from engine.core.medium.reach import Reach, SlotChange
 from engine.core.message_copy import MessageCopy
 from engine.core.rng import Stream
+from engine.core.steps import Played, Step
 from engine.core.trace import Record
 
 JITTER = 0.1
@@ -27,6 +28,7 @@ class Engine(Protocol):
     alive: list[bool]
     works: list[list[bool]]  # per node and slot: whether the link out of it works
     trace: list[Record]  # whoever reads the records clears them
+    played: Played  # by the latest call of `play`, also if a rule has raised an error
     observing: bool  # whether records are part of the digest
 
     @property
@@ -87,6 +89,13 @@ class Engine(Protocol):
 
     def run(self, until: float, budget: int | None = None) -> bool:
         """Simulate all events up to and including time `until`. Return False if it stopped after about `budget` events."""
+
+    def play(self, steps: Sequence[Step], until: float, budget: int | None = None) -> bool:
+        """Like `run`, but take these steps on the way. The budget never interrupts the moment of a command.
+
+        The engine may stop at the time of a step that is `LOOK` or `AHEAD`, without taking it, and returns True then. It
+        must do so if a table is too small, or if a node is at the step's `depth_limit`.
+        """
 
     def step(self) -> bool:
         """Simulate the next event. Return False if there is no event left."""

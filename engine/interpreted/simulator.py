@@ -39,7 +39,8 @@ from engine.core.medium.meter import (
 )
 from engine.core.medium.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
-from engine.core.trace import CHUNK, DEAD_LINK, DEAD_NODE, FILTERED
+from engine.core.steps import DUE, Played, Step
+from engine.core.trace import CHUNK, COMMAND, DEAD_LINK, DEAD_NODE, FILTERED
 from engine.core.underlay import access_slot, access_works, uses_etx
 from engine.interpreted.checked_port import CheckedPort
 from engine.interpreted.event_queue import Event
@@ -60,6 +61,8 @@ class Simulator(SimulatorState):
     `medium`, the medium determines all three. `home` is the router of each node (engine.core.underlay); by default all
     nodes are routers. `columns` gives the nodes' fields if the run does not start from the state at power-on.
     """
+
+    played = Played()
 
     def __init__(
         self,
@@ -283,6 +286,24 @@ class Simulator(SimulatorState):
         self.events = events
         self.now = max(self.now, until)
         return True
+
+    def play(self, steps: Sequence[Step], until: float, budget: int | None = None) -> bool:
+        """Take the step that is due, and simulate until the time of the next step, or else until `until`.
+
+        This engine takes no step ahead, because the log of deliveries must read its trace before each publication.
+        """
+        self.played = Played()
+        for step in steps:
+            if step.action < DUE:
+                return self.run(step.t, budget)
+            self.played, events_before = Played(1), self.events
+            if step.action == DUE:
+                self.record((COMMAND, self.now, step.command))
+            if step.node != NONE:
+                self.inject(step.node, step.request(self.spec))
+            self.run(self.now)
+            self.played = Played(1, self.events - events_before)
+        return (bool(steps) and until <= self.now) or self.run(until, budget)
 
     def _handle_local(self, v: int, j: int, kind: int, m: Any) -> None:
         """Handle a message of v to itself, or one that a fault injected at slot j."""

@@ -205,6 +205,9 @@ class Bench:
     def subscribe(self, v: int, wanted: int, *, on: bool = True) -> None:
         """Subscribe node v to the filter with the index `wanted`, or unsubscribe it if `on` is false."""
         self._simulation.subscribe(v, self._filters[wanted], on)
+        self.sim.inject(
+            v, self.sim.spec.services["subscribe" if on else "unsubscribe"](self._filters[wanted])
+        )
         self.advance(self.sim.now)
 
     def publish(self, v: int, content: int, number: int) -> None:

@@ -251,10 +251,9 @@ class Environment(ABC):
         self.corrupted.update(nodes)
 
     def subscribe(self, v: int, topic: int, on: bool) -> None:
-        """Subscribe node v's application to a topic, or unsubscribe it if `on` is false."""
+        """Record that node v's application subscribes to a topic, or else unsubscribes. A step tells the node."""
         self.topics.subscribe(v, topic, on)
         self.inputs.fill_wants(self.sim.st, self.topics, range(self.sim.n), of=[v])
-        self.sim.inject(v, self.spec.services["subscribe" if on else "unsubscribe"](topic))
 
     def sync_inputs(self, nodes: Iterable[int]) -> None:
         """Write the current values of the layers' inputs, such as the radio neighbours, into the state of these nodes."""

@@ -54,6 +54,11 @@ class Channels:
             self.names.append(name)
         return self.names.index(name)
 
+    def known_event(self, content: Mapping[str, Any]) -> int | None:
+        """Return the number of a publication's channel or event, or None if it has none yet."""
+        name = str(content["channel"])
+        return self.names.index(name) if name in self.names else None
+
     def subscribe(self, v: int, wanted: int, on: bool) -> None:
         """Record that node v subscribes to the channel or filter `wanted`, or unsubscribes if `on` is false."""
         nodes = self.subscribers.setdefault(wanted, set())
@@ -149,6 +154,9 @@ class Contents(Channels):
                 self._compare(self._filters_by_key.get(k, ()), [number])
         return number
 
+    def known_event(self, content: Mapping[str, Any]) -> int | None:
+        return self._numbers.get(_name("event", content))
+
     def subscribe(self, v: int, wanted: int, on: bool) -> None:
         """Record that node v subscribes to the filter `wanted`, or unsubscribes, and index events for its wildcards."""
         super().subscribe(v, wanted, on)
@@ -173,7 +181,7 @@ class Contents(Channels):
 
     def _number(self, what: str, content: Mapping[str, Any], following: int) -> tuple[int, bool]:
         """Return the number of this filter or event, and whether it is new. A new content gets the number `following`."""
-        name = (what, repr(sorted(content.items())))
+        name = _name(what, content)
         is_new = name not in self._numbers
         return self._numbers.setdefault(name, following), is_new
 
@@ -257,6 +265,11 @@ def _keys(event: Mapping[str, Any], with_wildcard_key: Container[str]) -> list[i
     keys = [key(name, x) for name, given in event.items() for x in values(given)]
     keys += [wildcard_key(name) for name in sorted(event) if name in with_wildcard_key]
     return list(dict.fromkeys(keys))
+
+
+def _name(what: str, content: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the key under which a filter or an event has its number."""
+    return what, repr(sorted(content.items()))
 
 
 def _texts(content: Mapping[str, Any]) -> list[tuple[str, str]]:

@@ -245,9 +245,19 @@ class Recoveries:
 
         `is_final` takes an episode, a number of layers and a time.
         """
+        while self.can_fix(t, is_final):
+            self.last_fault.fixed += 1
+
+    def can_fix(self, t: float, is_final: Callable[[Recovery, int, float], bool]) -> bool:
+        """Return whether `fix_times` would fix a further layer at time t."""
         fault = self.last_fault
-        while (k := fault.fixed) < self.layers and fault.since[k] is not None and is_final(fault, k + 1, t):
-            fault.fixed += 1
+        return (k := fault.fixed) < self.layers and fault.since[k] is not None and is_final(fault, k + 1, t)
+
+    def ignores(self, wrong: Sequence[int]) -> bool:
+        """Return whether `note` would change nothing for this sample, as for most samples."""
+        if self._repeated == (wrong, self.last_fault.fixed):
+            return True
+        return self.last.after is not None and not any(wrong) and self.relapses.current is None
 
     def note(self, t: float, wrong: Sequence[int], counts: Sequence[int]) -> None:
         """Update the latest episode with a sample: the wrong variables by layer, and the messages sent so far by kind."""

@@ -23,11 +23,14 @@ class TreeSetup:
         self._enough_s = (2 * max(depths(network.adjacency, [])) + 8) * round_s
         self._tell(simulation, 1)
 
+    def is_waiting(self, simulation: Simulation) -> bool:
+        """Return whether the nodes still wait. All nodes have the same flag."""
+        return bool(self._waits(simulation)[0])
+
     def release_if_ready(self, simulation: Simulation) -> None:
         """If the tree has just become complete for the first time, end the wait and repeat all subscriptions."""
         sim = simulation.sim
-        # All nodes have the same waiting flag, so the flag of node 0 tells whether they still wait.
-        if sim.now > 0 and self._waits(simulation)[0] and self._stands(simulation):
+        if sim.now > 0 and self.is_waiting(simulation) and self._stands(simulation):
             self._tell(simulation, 0)
             for topic, nodes in sorted(simulation.topics.subscribers.items()):
                 for v in sorted(nodes):

@@ -14,6 +14,7 @@ from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
 from engine.core.declare import NONE, Layer
 from engine.core.medium.medium import FRAME_DUE
+from engine.core.steps import Step, Stretch
 from engine.interpreted.simulator import Simulator
 from engine.layers.good_links import GoodLinks
 from engine.run.environment.environment import Model
@@ -57,7 +58,7 @@ class CompiledSimulation(Simulation):
         self._judged_truth = self.legitimacy.truth
 
     @property
-    def _samples_in_run(self) -> bool:
+    def takes_samples(self) -> bool:
         """Whether the compiled loop takes the samples itself, without returning to Python.
 
         It cannot if the ground truth depends on the links that the nodes choose, which may change with every sample.
@@ -66,12 +67,13 @@ class CompiledSimulation(Simulation):
 
     # --- simulating
 
-    def run(self, until: float, budget: int | None = None) -> bool:
+    def play(self, steps: Sequence[Step], until: float, budget: int | None = None) -> bool:
         """Simulate until time `until`, sampling in the compiled loop if possible. Return False if the budget ran out."""
         self._overlays.clear()
         # Samples clear this flag at the nodes that they find correct; `taken` then unmarks these nodes as corrupted.
-        self.sim.net.never_right[:] = 1
-        return self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
+        if self.corrupted:
+            self.sim.net.never_right[:] = 1
+        return self.sim.play(steps, until, budget, sample_until=until if self.takes_samples else -inf)
 
     def step(self) -> None:
         """Simulate the next event, and discard the cached overlays."""
@@ -82,26 +84,17 @@ class CompiledSimulation(Simulation):
         """Choose the message kinds and the nodes that the engine traces."""
         self.sim.watch(kinds, nodes)
 
-    def next_sample(self, due: float) -> float:
-        """Return when simulating must pause for the judges: at `due`, or never if the compiled loop takes the samples."""
-        return inf if self._samples_in_run else due
-
-    def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
-        """Return the compiled loop's samples since the last call, as (time, wrong variables by layer, messages sent).
+    def taken(self) -> tuple[int, list[Stretch]] | None:
+        """Return the number of regular samples so far and the compiled loop's samples since the last call, if any.
 
         Also update which layers are wrong at each node, and unmark the corrupted nodes that have been correct since.
         """
-        if not self._samples_in_run:
-            return []
-        samples = self.sim.take_samples()
-        if samples:
-            net = self.sim.net
-            self.legitimacy.bits = net.bits.tolist()
-            self.corrupted = {v for v in self.corrupted if net.never_right[v]}
-        return samples
-
-    def lost_at_samples(self) -> list[int]:
-        return self.sim.lost_at_samples() if self._samples_in_run else []
+        net = self.sim.net
+        if not net.k.item(kernel.SAMPLES):
+            return None
+        self.legitimacy.bits = net.bits.tolist()
+        self.corrupted = {v for v in self.corrupted if net.never_right[v]}
+        return net.k.item(kernel.TICKS), self.sim.take_samples()
 
     def judged(self) -> tuple[int, ...]:
         """Count the wrong variables of each layer now, with compiled judges if possible and in Python otherwise."""
@@ -149,11 +142,6 @@ class CompiledSimulation(Simulation):
         """Invalidate the ground truth, also the compiled engine's copy, because nodes or links have changed."""
         super().world_changed()
         self.sim.structure_valid = False
-
-    def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
-        """Register publication `number`, which node v publishes on `channel`, in the engine and in the delivery log."""
-        self.sim.add_publication(number, v)
-        super().expect(v, channel, data, number)
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
         """Apply `change` to an interpreted copy of the engine, and convert the result back."""
@@ -227,13 +215,13 @@ class CompiledSimulation(Simulation):
         # The totals can have changed only if events were simulated since the last call.
         if self._logged_events != sim.events:
             self._logged_events = sim.events
-            for p in published:
-                p.messages, p.transmissions, p.duplicates, last = sim.publication_totals(p.number)
+            for p, (totals, last) in zip(published, sim.publication_totals(len(published)), strict=False):
+                p.messages, p.transmissions, p.duplicates = totals
                 p.last = last or p.t
                 if self.spec.counts_routed:
                     p.routed = sim.routed(p.number)
         # Add the first deliveries that the engine has logged since the last call.
-        for number, v, t, hops in sim.first_deliveries(self._logged_deliveries):
+        for number, v, hops, t in sim.first_deliveries(self._logged_deliveries):
             self.deliveries.note_first(published[number - 1], v, t, hops)
         self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
         return self.deliveries

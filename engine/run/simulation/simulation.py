@@ -15,6 +15,7 @@ from engine.core.declare import NONE, Layer, Overflows, Role, TooSmall
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
 from engine.core.medium.medium import M_SEQ
+from engine.core.steps import Step, Stretch
 from engine.core.storage import columns
 from engine.core.trace import CHANCE_CODES, Record
 from engine.interpreted import checkpoint
@@ -58,6 +59,7 @@ class Simulation(Environment):
         # These state fields count overflows. `_tables` has the subset that marks a table as too small.
         self._counts = [(key, f.name, f.kind) for key, f in columns(spec) if isinstance(f.kind, Overflows)]
         self._tables = [(key, name, x.parameter) for key, name, x in self._counts if isinstance(x, TooSmall)]
+        self.request_kinds = {m.name: sim.kinds[m.type] for m in spec.requests}
         self.legitimacy = Legitimacy(spec)
         # The delivery log follows the message kinds that carry a publication, and the field that names a copy's subscriber.
         carriers = {
@@ -195,9 +197,9 @@ class Simulation(Environment):
         self.legitimacy.network_changed()
         self.legitimacy.good_links = None
 
-    def run(self, until: float, budget: int | None = None) -> bool:
-        """Simulate until time `until`. Return False if the `budget` of events ran out first."""
-        return self.sim.run(until, budget)
+    def play(self, steps: Sequence[Step], until: float, budget: int | None = None) -> bool:
+        """Simulate until time `until`, as `Engine.play` does. Return False if the `budget` of events ran out first."""
+        return self.sim.play(steps, until, budget)
 
     def skip_to(self, until: float) -> bool:
         """Set the clock to `until` if it is certain that nothing happens by then, and return whether that was so."""
@@ -217,17 +219,14 @@ class Simulation(Environment):
     def log_deliveries(self, records: Iterable[Record]) -> None:
         """Update the delivery log from these new trace records. The compiled engine keeps its own log instead."""
 
-    def next_sample(self, due: float) -> float:
-        """Return when simulating must pause for the judges: at `due`, or never if the engine takes samples itself."""
-        return due
+    @property
+    def takes_samples(self) -> bool:
+        """Whether the engine takes the samples itself, so that simulating need not pause for the judges."""
+        return False
 
-    def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
-        """Return the samples that the engine took itself since the last call, as (time, wrong variables, messages sent)."""
-        return []
-
-    def lost_at_samples(self) -> list[int]:
-        """Return `lost_by_chance` for each sample that `taken` will return."""
-        return []
+    def taken(self) -> tuple[int, list[Stretch]] | None:
+        """Return the number of regular samples so far and the samples since the last call, if the engine has taken any."""
+        return None
 
     def lost_by_chance(self) -> int:
         """Count the frames that were lost at random so far."""
@@ -240,21 +239,18 @@ class Simulation(Environment):
         self.changes += self.is_crowded  # groups may have settled
         return tuple(self.legitimacy.judge(sim.st, sim.peers, self.counted_links(), sim.alive))
 
-    def publish(self, v: int, topic: int, data: str) -> None:
-        """Log a new publication, and let node v's application publish it."""
-        number = len(self.deliveries.all) + 1
-        self.expect(v, topic, data, number)
-        self.sim.inject(v, self.spec.services["publish"](topic, number))
-
-    def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
-        """Log that node v publishes, with the subscribers that it can reach now and the subscribers that it cannot."""
+    def publish(self, t: float, v: int, topic: int, data: str) -> None:
+        """Log that node v publishes at time t, with the subscribers that it can reach and those that it cannot."""
         part, alive = self._part_in_range(), self.sim.alive
-        subscribers = self.topics.matching(channel)
+        subscribers, own = self.topics.matching(topic), part[v]
         others = subscribers - {v}
-        expected = {w for w in others if alive[w] and part[w] == part[v] != NONE}
-        entry = self.deliveries.published(self.sim.now, v, channel, data, expected, others - expected, number)
+        expected = {w for w in others if part[w] == own and alive[w]} if own != NONE else set()
+        entry = self.deliveries.published(
+            t, v, topic, data, expected, others - expected, len(self.deliveries.all) + 1
+        )
         entry.is_by_subscriber = v in subscribers
-        entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
+        if entry.out_of_reach:
+            entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
 
     def _part_in_range(self) -> list[int]:
         """Return `part` as if every client were in its router's range, because its deliveries remain expected."""

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from engine.commands.command import Command
 from engine.commands.halt import Halt
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
+from engine.run.agenda import apply_now
 from engine.run.run import Run
 from engine.run.why.replays import Outcome, Replays, story_of
 from engine.run.why.variables import Source
@@ -88,7 +89,7 @@ def _reference(replays: Replays, run: Run, v: int, ahead_s: float, commands: dic
         run.leaves_out = lambda *_: True
     run.watch("publications")
     run.drain()
-    commands[index].apply(run.simulation, index)
+    apply_now(run.simulation, index, commands[index])
     number = len(run.publications)
     replays.advance(run, run.now)
     replays.spread(run, number, {v})

@@ -18,6 +18,7 @@ from engine.core.errors import PluginError, ProtocolBug, ScenarioError
 from engine.core.trace import BY_CHANCE, REASONS, RECV
 from engine.interpreted.port import LOCAL
 from engine.interpreted.simulator import Simulator
+from engine.run.agenda import apply_now
 from engine.run.measure.delivery_states import pending
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
@@ -243,7 +244,7 @@ class Replays:
             for t, index in moved:
                 self.advance(run, t)
                 if getattr(left_out[index].command, "node", None) in run.network.ids:  # it may join later
-                    left_out[index].command.apply(run.simulation, index)
+                    apply_now(run.simulation, index, left_out[index].command)
         run.watch("publications")
         run.drain()
         sim = run.simulation.interpreted().sim
