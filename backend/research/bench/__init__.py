@@ -26,6 +26,7 @@ PARTS = (
     "spark",
     "steps",
     "summary",
+    "sweeps",
     "tables",
     "waits",
 )

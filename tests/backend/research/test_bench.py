@@ -19,12 +19,13 @@ from backend.research.bench import (
     proof,
     report,
     steps,
+    sweeps,
 )
 from backend.research.bench.contender import make
 from backend.research.bench.race import Child, Result, check_same_work
 from backend.research.bench.workload import network
 from engine.run.run import Run
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Scenario, load_scenario
 
 GPP = shutil.which("g++") is not None
 PEERS = network(100, 8, 1)
@@ -299,3 +300,25 @@ def test_the_protocols_benchmark_reports_time_per_event_relative_to_psvr(tmp_pat
     assert (flooding[0], psvr[0], psvr[5]) == ("flooding", "psvr", "1.0")
     assert int(flooding[2]) < int(psvr[2])
     assert float(flooding[5]) == pytest.approx(float(flooding[4]) / float(psvr[4]), rel=0.02, abs=0.06)
+
+
+def test_the_sample_of_a_sweep_covers_each_value_of_its_axes() -> None:
+    sweep = sweeps.sweeps()["busy"]
+    runs = [sweep.run(run) for run in sweeps.sample(sweep.runs, 40)]
+    assert len(runs) == 40
+    for axis in sweeps.BUSY["axes"]:
+        assert len({str(fields[axis["path"]]) for fields in runs}) == len(axis["values"])
+    assert sweeps.sample(3, 40) == [0, 1, 2]
+
+
+@pytest.mark.slow
+def test_the_benchmark_of_sweeps_reports_a_run_and_the_share_of_its_compiled_loop(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    assert main(["sweeps", "--only", "density", "--runs", "1", "--repeat", "1"]) == 0
+    head, _, row = (re.split(r" *\| *", x)[1:-1] for x in capsys.readouterr().out.strip().splitlines()[2:])
+    run = Run(load_scenario(sweeps.sweeps()["density"].document(0)), judged=False)
+    run.advance(run.scenario.duration_s)
+    assert head == ["case", "runs", "events/run", "ms/run", "compiled loop"]
+    assert row[:3] == ["density", "1", f"{run.events:,}"]
+    assert 0 <= float(row[4].removesuffix(" %")) < 100
