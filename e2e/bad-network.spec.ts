@@ -549,28 +549,26 @@ test('refused WebSockets are named, and a very slow link is not cut @slow', asyn
 
 test('the progress of a sweep says when its connection is silent, and recovers @slow', async ({
   page,
-  wifi,
+  ownServer,
 }) => {
-  const scenario = {
-    version: 1,
-    topology: { kind: 'line', n: 20 },
-    protocol: { name: 'psvr' },
-    duration_s: 300,
-  }
-  const data = { version: 1, base: scenario, axes: [], repetitions: 500, method: 'interpreted' }
-  const started = await page.request.post(`http://127.0.0.1:${wifi.port}/api/sweeps`, { data })
-  const { id } = (await started.json()) as { id: string }
-  let frames = 0
-  page.on('websocket', (socket) => {
-    if (socket.url().endsWith('/live')) socket.on('framereceived', () => frames++)
+  await ownServer.up()
+  const scenario = { version: 1, topology: { kind: 'line', n: 3 }, protocol: { name: 'flooding' } }
+  const started = await page.request.post(`${ownServer.url}/api/sweeps`, {
+    data: { version: 1, base: scenario, repetitions: 5 },
   })
-  await page.goto(`${wifi.lanUrl}/sweep/${id}`)
-  await expect.poll(() => frames).toBeGreaterThan(0)
-
-  wifi.set('silent')
+  const job = (await started.json()) as { id: string }
+  // This server has no Spark, so the test speaks for a sweep that keeps running. It answers no ping.
+  let done: number | null = 1
+  await page.routeWebSocket(/\/live$/, (socket) => {
+    if (done !== null) socket.send(JSON.stringify({ ...job, state: 'running', done }))
+    done = null
+  })
+  await page.goto(`${ownServer.url}/sweep/${job.id}`)
+  await expect(page.getByTestId('sweep-done')).toHaveText('1 of 5 runs')
   await comeOnline(page)
   await expect(page.getByTestId('sweep-away')).toBeVisible({ timeout: 20_000 })
-  wifi.set('pass')
-  await comeOnline(page)
-  await expect(page.getByTestId('sweep-away')).toBeHidden({ timeout: 20_000 })
+  done = 2
+  await page.getByRole('button', { name: 'Try now' }).click()
+  await expect(page.getByTestId('sweep-done')).toHaveText('2 of 5 runs')
+  await expect(page.getByTestId('sweep-away')).toBeHidden()
 })
