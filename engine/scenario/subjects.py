@@ -142,6 +142,9 @@ class Zipf:
 
     def one(self, stream: Stream) -> int:
         """Draw one index."""
+        if len(self.weights) == 1:
+            stream.drawn += 1  # the number is used up, whatever its value
+            return 0
         return self._draw(stream, range(len(self.weights)), self._total)
 
     def several(self, stream: Stream, count: int) -> list[int]:

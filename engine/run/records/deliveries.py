@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from math import inf
 from operator import attrgetter
 from typing import Any
@@ -55,8 +55,10 @@ class Publication:
 
     def copy(self) -> "Publication":
         """Return an entry with the same contents, which another run can extend without changing this entry."""
-        growing = ("expected", "out_of_reach", "routed", "delivered", "sends", "hops")
-        return replace(self, **{name: getattr(self, name).copy() for name in growing})
+        values = vars(self).copy()
+        for name in ("expected", "out_of_reach", "routed", "delivered", "sends", "hops"):
+            values[name] = values[name].copy()
+        return Publication(*values.values())
 
 
 def delays_s(publications: Iterable[Publication]) -> list[float]:

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import load_event, load_scenario
 from tests.engine.support import legitimate, play, publish, scenario, subscribe
 
 LINE: dict[str, Any] = {"kind": "line", "n": 6}
@@ -335,3 +335,19 @@ def test_the_note_command_does_not_affect_the_run() -> None:
     plain, noted = (play(scenario(LINE, [subscribe("1", "a"), *more]), 20.0) for more in ([], [note]))
     assert noted.applied == [0, 1]
     assert (noted.events, noted.counts, noted.recoveries.last.t) == (plain.events, plain.counts, 0.0)
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"do": "publish", "node": "a", "channel": "news"},
+        {"do": "subscribe", "content": {"room": "hall"}, "node": "a"},
+        {"do": "fail-link", "link": ("a", "b"), "oneway": True},
+    ],
+)
+def test_a_generated_command_equals_the_same_command_in_a_document(fields):
+    validated = load_event({"t": 2.5, **fields})
+    generated = type(validated).at(2.5, **{name: x for name, x in fields.items() if name != "do"})
+    assert generated == validated
+    assert generated.model_fields_set == validated.model_fields_set
+    assert generated.model_dump_json() == validated.model_dump_json()
