@@ -296,7 +296,7 @@ test.describe('a newcomer', () => {
     await marks.sweep.getByRole('button', { name: /^tiny/ }).click()
     await expect(marks.chart).toBeVisible() // the form of a new sweep has such a sentence too
     await measureBy(page, 'delivery ratio', /^Time until the pub/)
-    await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
+    await expect(page.getByTestId('finding')).toContainText('only Shen')
     await button(page, 'Table').click()
     await page.getByRole('button', { name: '3 did not heal' }).click()
     await button(page, 'Dots').click()

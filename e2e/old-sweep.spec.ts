@@ -92,7 +92,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   })
 
   await measureBy(page, 'delivery ratio', /^Time until the pub/)
-  await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
+  await expect(page.getByTestId('finding')).toContainText('only Shen')
   await page.getByRole('button', { name: 'Table', exact: true }).click()
   await page.getByRole('button', { name: '3 did not heal' }).click()
   await expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0')

@@ -172,6 +172,106 @@ test.describe('a sweep', () => {
     await expectUncovered(page, 'the answer')
   })
 
+  test('maps the winners of a goal, keeps a changed goal in the address, and grows @slow', async ({
+    page,
+  }) => {
+    const axes = [
+      { path: 'radio.loss', values: [0, 0.95] },
+      { path: 'workload.subscribers', values: [1, 2] },
+      { path: 'protocol', values: [{ name: 'flooding' }, { name: 'single-tree' }] },
+      { path: 'protocol.params.hello_s', values: [0.5, 1] },
+    ]
+    const bounds = [{ metric: 'delivery_ratio', at_least: 0.95 }]
+    const goal = { minimise: 'bytes', bounds, choose: ['protocol', 'protocol.params.hello_s'] }
+    const small = {
+      ...SCENARIO,
+      topology: { kind: 'line', n: 5 },
+      protocol: { name: 'flooding' },
+      radio: { kind: 'ideal' },
+    }
+    const data = {
+      version: 1,
+      name: 'Who is cheapest?',
+      base: small,
+      axes,
+      goal,
+      repetitions: 3,
+      method: 'interpreted',
+    }
+    const { id } = (await (await page.request.post('/api/sweeps', { data })).json()) as { id: string }
+    const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
+    const [map, sentence] = [page.getByTestId('winner-map'), page.getByTestId('goal-sentence')]
+    const [finding, explanation] = [page.getByTestId('finding'), page.getByTestId('cell-explanation')]
+    const cells = map.getByRole('button')
+    await page.goto(`/sweep/${id}`)
+
+    await test.step('the sweep opens with its map, and the keys choose a cell', async () => {
+      // Flooding needs no tree, and nothing gets through a line that loses most frames.
+      await expect(finding).toHaveText(/^Fewest bytes sent: Flooding wins with/, { timeout: 200_000 })
+      await expect(sentence).toContainText(/for\s*fewest bytes sent\s*with\s*95\s% delivered/)
+      await expect(cells).toHaveCount(4)
+      await expect(explanation.getByRole('img')).toHaveAccessibleName(/Flooding.* delivered 100 %, met/)
+      await cells.first().press('ArrowRight')
+      await expect(cells.nth(2)).toBeFocused()
+      await expect(explanation).toContainText(/Loss 95\s%.*Nobody meets the bound/is)
+      expect(await violations(page)).toEqual([])
+    })
+
+    await test.step('the map has a text form, and is exported under the title of the sweep', async () => {
+      await button('Export').click()
+      const [download] = await Promise.all([page.waitForEvent('download'), button('This chart, SVG').click()])
+      expect(readFileSync(await download.path(), 'utf8')).toMatch(/Flooding wins.*>Flooding<.*>Nobody</s)
+      await button('Export').click()
+      const [rows] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByText('All runs, CSV').click(),
+      ])
+      expect(rows.suggestedFilename()).toMatch(/^who-is-cheapest.*\.csv$/i)
+      await button('Show as text').click()
+      await page
+        .getByRole('row', { name: /Winner: Flooding/ })
+        .first()
+        .getByRole('button')
+        .click()
+      await expect(explanation).toContainText('Flooding wins')
+      expect(await violations(page)).toEqual([])
+      await button('Show as a map').click()
+    })
+
+    await test.step('a changed goal simulates nothing, and survives a reload and a visit to Play', async () => {
+      await button('95 % delivered').click()
+      await page.getByRole('spinbutton', { name: 'Limit in %' }).fill('90')
+      expect(await violations(page)).toEqual([])
+      await page.keyboard.press('Enter')
+      await expect(page).toHaveURL(new RegExp(`${id}#.*at_least.delivery_ratio=0.9(&|$)`))
+      await page.reload()
+      await button('Open 2 rivals side by side').click()
+      await live(page)
+      await expect(conditions(page)).toContainText('2 protocols')
+      await page.goBack()
+      await expect(sentence).toContainText('90 % delivered')
+      expect((await (await page.request.get(`/api/sweeps/${id}/document`)).json()).goal).toEqual(goal)
+    })
+
+    await test.step('the slowest timer wins, so its axis grows', async () => {
+      await button('Also try 2 s (24 more runs)').click()
+      await expect(page.getByTestId('sweep-done')).toHaveText('72 of 72 runs', { timeout: 200_000 })
+      await expect(sentence).toContainText(/3 values of .*90\s% delivered/s)
+    })
+
+    await test.step('fewer choices give a row of maps, also on a phone, and the charts stay', async () => {
+      await page.setViewportSize({ width: 375, height: 700 })
+      await button(/^2 protocols/).click()
+      await page.getByRole('checkbox', { name: /^Hello/ }).uncheck()
+      await page.keyboard.press('Escape')
+      await expect(cells).toHaveCount(12)
+      await cells.last().click()
+      await expect(explanation.getByRole('heading')).toBeInViewport()
+      await button('Lines').click()
+      await expect(page.getByTestId('sweep-chart')).toBeVisible()
+    })
+  })
+
   test('maps the failures of single nodes, and explains the run of a node @slow', async ({ page }) => {
     const TAIL = '<b>x</b>'
     const places = { a: [0, 1], b: [1, 0], c: [1, 2], d: [2, 1], e: [3, 1], f: [4, 1] }

@@ -164,7 +164,7 @@ def _changes() -> Card:
         f"publication from {lines[usual][0]:.0f} to {lines[usual][-1]:.0f}. Shen needs\xa0{lines['Shen'][-1]:.0f}. "
         f"With a lease of 1\xa0s, PSVR needs {lines[short][-1]:.0f}, but {subs[short] / subs[usual]:.0f} times the SUBs. "
         f"RingPS delivers {ringps}, mostly because of how we refill its expired entries.",
-        "chart": "",
+        "chart": urlencode({"x": "workload.churn_per_s", "series": "protocol", "dots": "off"}),
         "picture": _picture(
             papers.CHANGES,
             "Transmissions per publication, by lease",

@@ -1,7 +1,7 @@
 /** Defines the text that answers a sweep's question, and the phrases that all kinds of answers share. */
 import { andList } from '../util/format'
 import type { Dimension } from './dimensions'
-import { valueName, withUnit } from './dimensions'
+import { numberAt, valueName, withUnit } from './dimensions'
 import { isComposite } from './fields'
 
 export interface Answer {
@@ -27,8 +27,8 @@ export const amid = (dim: Dimension): string => AMID[dim.key] ?? 'at'
 export const SIZE = 'topology.n'
 
 /** Returns the name of an axis within a sentence, such as "loss" or "the network". */
-export const named = ({ key, title, countsNodes }: Dimension): string =>
-  key === SIZE || key === 'workload.subscribers' || countsNodes
+export const named = ({ key, title, countsNodes, isCounted }: Dimension): string =>
+  key === SIZE || key === 'workload.subscribers' || countsNodes || isCounted
     ? `the number of ${title.toLowerCase()}`
     : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
 
@@ -44,8 +44,8 @@ export function where(dim: Dimension, at: readonly number[]): string {
   const [first = 0, ...rest] = at
   if (rest.length && at.length === dim.values.length)
     return `${amid(dim)} every ${named(dim).replace(/^the /, '')}`
-  const names = [valueName(dim, first), ...rest.map((i) => withUnit(dim, i))]
-  const ascending = dim.numeric && dim.values.every((v, i) => !i || Number(v) > Number(dim.values[i - 1]))
+  const names = [valueName(dim, first), ...rest.map((i) => (dim.isCounted ? valueName : withUnit)(dim, i))]
+  const ascending = dim.numeric && dim.values.every((_, i) => !i || numberAt(dim, i) > numberAt(dim, i - 1))
   const range = ascending && at.length > 2 && at.every((i, k) => i === first + k)
   return `${amid(dim)} ${range ? `${names[0]} to ${names.at(-1)}` : andList(names)}`
 }

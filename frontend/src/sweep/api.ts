@@ -3,6 +3,7 @@ import { publicPath } from '../util/rootPath'
 import { json, part, post } from '../wire/api'
 import { socketUrl } from '../wire/connection'
 import type {
+  Decision,
   Job,
   MetricMoment,
   SweepAutomatic,
@@ -58,6 +59,8 @@ export const sweepsApi = {
   remove: (id: string) => asVisitor<SweepGone>(at(id), { method: 'DELETE' }),
   document: (id: string) => json<unknown>(at(id, '/document')),
   summary: (id: string) => json<SweepSummary>(at(id, '/summary')),
+  decision: (id: string, goal: string, signal: AbortSignal) =>
+    json<Decision>(at(id, `/decision?goal=${part(goal)}`), { signal }),
   dots: (id: string, metric: string, limit: number) =>
     json<SweepDots>(at(id, `/dots?metric=${part(metric)}&limit=${limit}`)),
   run: (id: string, run: number) => json<SweepRun>(at(id, `/runs/${run}`)),

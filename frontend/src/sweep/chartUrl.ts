@@ -1,6 +1,8 @@
 /** Keeps the settings of a chart in the fragment of its address, so that a link shows the same chart. */
-import { CHARTS } from './results'
+import { chartsOf } from './results'
 import { valueKey, type Dimension } from './dimensions'
+import { metricOf } from './goal/goal'
+import { goalParams, parseGoal } from './goal/goalUrl'
 import { removalNote, successorOf } from './measures'
 import type { View } from './results'
 
@@ -15,7 +17,7 @@ export function formatView(
   run: number | null,
   preset = '',
 ): string {
-  const usual = textsOf(first)
+  const usual = textsOf(view.goal ? { ...first, metric: metricOf(view.goal) } : first)
   const parts = new URLSearchParams(
     Object.entries(textsOf(view)).filter(([key, text]) => text !== usual[key]),
   )
@@ -26,7 +28,9 @@ export function formatView(
   // The reference is named by its value, so that a preset stays right if the user changes the values of the axis.
   for (const { key, values } of dims)
     if (view.relative?.key === key) parts.set(`relative.${key}`, valueKey(values[view.relative.at]))
-  if (preset && !parts.toString()) parts.set('chart', view.chart)
+  for (const [key, text] of view.goal ? goalParams(view.goal) : []) parts.append(key, text)
+  // The sweep may get another goal, and with it another first chart.
+  if (view.goal || (preset && !parts.toString())) parts.set('chart', view.chart)
   if (run !== null) parts.set('run', String(run))
   return parts.toString()
 }
@@ -80,10 +84,12 @@ export function parseView(
   const unknown = relative ? undefined : [...parts].find(([key]) => key.startsWith('relative.'))
   const log = parts.get('log') ?? textsOf(first)['log'] ?? ''
   const run = Number(given.get('run') ?? NaN)
-  const named = parts.get('y') ?? ''
+  const goal = parseGoal(parts)
+  const named = parts.get('y') ?? (goal ? metricOf(goal) : '')
   const metric = [named, successorOf(named, method)].find((name) => metrics.includes(name))
   const note = [
     metric && metric !== named && removalNote('The address', named, metric),
+    goal === null && 'The goal in the address is ignored, because a limit is not a number.',
     unknown &&
       `The address has “${unknown.join('=')}”, but this sweep has no such reference. The chart shows the recorded values.`,
   ]
@@ -93,8 +99,7 @@ export function parseView(
     view: {
       chart: among(
         'chart',
-        // A sweep has a map only if the map is its first chart.
-        CHARTS.map(([kind]) => kind).filter((kind) => kind !== 'map' || first.chart === 'map'),
+        chartsOf(dims, first.chart === 'map').map(([kind]) => kind),
         first.chart,
       ),
       metric: metric ?? first.metric,
@@ -106,6 +111,7 @@ export function parseView(
       logY: log.includes('y'),
       dots: among('dots', ['on', 'off'], first.dots ? 'on' : 'off') === 'on',
       relative,
+      ...(goal && { goal }),
     },
     run: Number.isInteger(run) && run >= 0 ? run : null,
     ...(note && { note }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dimensionsOf, pointName } from './dimensions'
+import { dimensionsOf, numberAt, pointName } from './dimensions'
 import type { Axis } from './document'
 
 const dims = (axis: Axis, integer = false) => dimensionsOf([axis], (title) => ({ title, unit: '', integer }))
@@ -35,4 +35,15 @@ test('protocols without labels go by their titles, and keep their values', () =>
   const axis = { path: 'protocol', values: [{ name: 'psvr' }, { name: 'mine' }] }
   const [dim] = dimensionsOf([axis], (title) => ({ title, unit: '' }), [{ name: 'psvr', title: 'PSVR' }])
   expect(dim).toMatchObject({ names: ['PSVR', 'mine'], values: ['psvr', 'mine'] })
+})
+
+test('labels that count something make a numeric axis with their noun as its title', () => {
+  const axis = { path: 'side_m', values: [200, 100], labels: ['9 neighbours', '25 neighbours'] }
+  const [dim] = dims(axis)
+  expect(dim).toMatchObject({ title: 'Neighbours', numeric: true, names: ['9', '25'], values: axis.labels })
+  expect([numberAt(dim!, 1), pointName({ side_m: '25 neighbours' }, [dim!])]).toEqual([25, '25 neighbours'])
+  expect(dims({ ...axis, labels: ['9 neighbours', 'dense'] })[0]).toMatchObject({
+    title: 'side m',
+    numeric: false,
+  })
 })

@@ -1,5 +1,6 @@
 /** Converts the axes of a sweep to dimensions of a chart, with names for their values. */
 import { protocolColors } from '../canvas/protocolColors'
+import { capitalise } from '../util/format'
 import type { ThemeName } from '../util/embedding'
 import { isComposite } from './fields'
 import { isObject, isZip, labelOf, lengthOf, formatNumber, plainAxes, valueText, valuesOf } from './document'
@@ -17,6 +18,8 @@ export interface Dimension {
   numeric: boolean
   /** Whether the values are numbers of nodes for a set, such as the routers. */
   countsNodes?: true
+  /** Whether each value is a label that counts what the title names, such as "9 neighbours". */
+  isCounted?: true
   /** The values as in the rows of results. */
   values: (string | number)[]
   /** Names of the values. */
@@ -70,6 +73,7 @@ export function dimensionsOf(
       [text, ...spelt.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
     )
     const protocols = plainAxes(axis).find(isProtocol)
+    const counted = !others.length && raw.every((v) => typeof v === 'number') && countsOf(values)
     return {
       ...(protocols && { protocols: valuesOf(protocols).slice(0, n).map(valueText) }),
       key: first.path,
@@ -82,9 +86,30 @@ export function dimensionsOf(
       numeric,
       values,
       names,
+      ...counted,
     }
   })
 }
+
+/**
+ * Returns the parts of a numeric dimension for labels such as "9 neighbours" and "16 neighbours", or null for other
+ * labels. Such labels measure something else than their field does, so the field's title would mislead.
+ */
+function countsOf(labels: readonly (string | number)[]): Partial<Dimension> | null {
+  const parts = labels.map((label) => /^(\d+(?:\.\d+)?) (\p{Ll}{4,})$/u.exec(String(label)))
+  const noun = parts[0]?.[2]
+  if (!noun || parts.some((part) => part?.[2] !== noun)) return null
+  return {
+    title: capitalise(noun),
+    unit: '',
+    numeric: true,
+    isCounted: true,
+    names: parts.map((part) => part![1]!),
+  }
+}
+
+/** Returns the number at index `at` of a numeric dimension. */
+export const numberAt = ({ values }: Dimension, at: number): number => Number.parseFloat(String(values[at]))
 
 const isProtocol = ({ path }: PlainAxis): boolean => /^protocol(\.name)?$/.test(path)
 
@@ -182,5 +207,6 @@ export function withUnit({ names, numeric, unit }: Dimension, at: number): strin
 /** Names the axis value at index `at`, as in "mean degree 16". A protocol, network or radio gets only its own name. */
 export function valueName(dim: Dimension, at: number, otherwise = ''): string {
   const name = withUnit(dim, at) || otherwise
+  if (dim.isCounted) return String(dim.values[at] ?? otherwise)
   return isComposite(dim.key) ? name : `${dim.title.toLowerCase()} ${name}`
 }

@@ -6,7 +6,7 @@ import { maxBy, minBy, sortBy } from '../util/lists'
 import { capitalise, times } from '../util/format'
 import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
 import type { Answer } from './answer'
-import { valueName, withUnit } from './dimensions'
+import { numberAt, valueName, withUnit } from './dimensions'
 import type { Dimension } from './dimensions'
 import { alike, below, few, linesOf, mean, withInterval } from './intervals'
 import { formatMeasure } from './measures'
@@ -24,7 +24,7 @@ const EFFECTS: Partial<Record<Shape, string>> = {
 
 /** Sorts a non-empty line of cells along x, and returns it with its first, last, lowest and highest cell. */
 function extremesOf(line: readonly Cell[], x: Dimension) {
-  const along = sortBy(line, ({ xi }) => Number(x.values[xi]) || 0)
+  const along = sortBy(line, ({ xi }) => numberAt(x, xi) || 0)
   return {
     along,
     first: along[0]!,

@@ -1,6 +1,6 @@
 /** Tests the headlines of sweep charts, and the selection and naming of the points behind them. */
 import { describe, expect, it } from 'vitest'
-import type { SweepDifference, SweepSpread, SweepSummary } from '../wire/messages.gen'
+import type { SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
 import { asSweep } from './document'
 import { findingOf } from './finding'
@@ -63,49 +63,21 @@ const find = (
   measure = hops,
   series: Dimension | null = protocol,
   x: Dimension | null = degree,
-  differences: SweepDifference[] = [],
-): string =>
-  whole(findingOf({ cells, measure, x, series, differences, compared: series?.key ?? null, progress }))
+): string => whole(findingOf({ cells, measure, x, series, progress }))
 const progress = { state: 'final', runs: 60, done: 60, failed: 0, truncated: false } as const
 const whole = ({ headline, details }: Answer): string => [headline, ...details].join(' | ')
 
-describe('a comparison', () => {
-  const apart = [cell(0, 0, 6), cell(0, 1, 6.1), cell(2, 0, 2), cell(2, 1, 4)]
-
-  it('takes the words for what is sent from the declaration, whatever the title is', () => {
-    const cells = [cell(0, 0, 1200, 100), cell(0, 1, 1_200_000, 1000)]
-    expect(find(cells, { ...measureOf('bytes'), title: 'octets on the air' })).toContain(
-      'PSVR has 1.20 kB sent',
-    )
-    expect(find(cells, { ...measureOf('sent.PUB'), title: 'copies' })).toContain(
-      'sends the fewest PUB frames',
-    )
-  })
-
-  it('formats bytes and joules with an SI prefix that suits each value', () => {
-    const far = (least: number, name: string): string =>
-      find([cell(0, 0, least, least / 9), cell(0, 1, least * 1000, least)], measureOf(name))
-    expect(far(1200, 'bytes')).toContain('PSVR has 1.20 kB sent, Shen 1.20 MB')
-    expect(far(0.004, 'total_energy_j')).toContain('PSVR has a total energy use of 4.00 mJ, Shen 4.00 J')
-  })
-
-  it('tells where the series are furthest apart, in per cent', () =>
-    expect(find(apart).split(' | ')).toEqual([
-      'Hops per delivery: PSVR leads at mean degree 8, but not yet clearly; PSVR is best at mean degree 30',
-      'At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen.',
-      'Higher mean degree lowers hops per delivery with every protocol.',
-    ]))
-
+describe('two axes', () => {
   it.each([
-    [[2, 6, 3], [3, 7, 4], 'Higher mean degree first raises and then lowers'],
-    [[6, 2, 5], [7, 3, 6], 'Higher mean degree first lowers and then raises'],
-    [[2, 6, 3], [7, 3, 6], 'Mean degree changes'],
+    [[2, 6, 3], [3, 7, 4], 'higher mean degree first raises and then lowers'],
+    [[6, 2, 5], [7, 3, 6], 'higher mean degree first lowers and then raises'],
+    [[2, 6, 3], [7, 3, 6], 'mean degree changes'],
   ])('describes a turning point only if the lines %j and %j share it', (a, b, words) => {
     const cells = [a, b].flatMap((means, si) => means.map((mean, xi) => cell(xi, si, mean)))
-    expect(find(cells)).toContain(`${words} hops per delivery with every protocol.`)
+    expect(find(cells)).toContain(`Hops per delivery: ${words} them with every protocol`)
   })
 
-  it('names no winner while the means leave out runs that did not heal', () => {
+  it('names no effect while the means leave out runs that did not heal', () => {
     const lucky = { ...cell(0, 0, 1), spread: { ...around(1, 0.1, 5), unhealed: 55 } }
     const never = { ...cell(1, 0, null), spread: { ...around(null, 0, 0), unhealed: 60 } }
     expect(find([lucky, cell(0, 1, 9)], measureOf('healed_s'))).toBe(
@@ -114,113 +86,22 @@ describe('a comparison', () => {
     expect(find([never], measureOf('healed_s'))).toBe('Time to heal: 60 of 60 runs did not heal')
   })
 
-  it('excludes points at which too few subscribers are reached', () => {
-    const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
-    expect(find(few)).toMatch(/not yet clearly; too few subscribers are reached to tell at mean degree 30/)
-    expect(find(few.map((c) => ({ ...c, biased: true })))).toBe(
-      'Hops per delivery: too few subscribers are reached to tell',
-    )
-  })
-
-  it('treats a higher delivery ratio as better, and quotes both percentages', () => {
-    const cells = [cell(1, 0, 0.97, 0.01), cell(1, 1, 0.82, 0.01)]
-    expect(find(cells, ratio)).toContain(
-      'At mean degree 16, PSVR has a delivery ratio of 97.0 %, Shen 82.0 %',
-    )
-  })
-
-  it('says how much shorter a time is', () => {
-    const time = measureOf('stabilised_s.ring')
-    expect(find([cell(0, 0, 3), cell(0, 1, 4)], time)).toContain(
-      'At mean degree 8, PSVR has a 25 % shorter time until the ring is stable than Shen',
-    )
-  })
-
   it('uses the preposition "on" for a network and "with" for a radio', () => {
-    const named = (key: string, title: string, names: string[]): Dimension => ({
-      ...protocol,
-      key,
-      title,
-      values: names,
-      names,
+    const cells = [0, 1].flatMap((si) => [cell(0, si, 6), cell(1, si, 2)])
+    expect(find(cells, hops, { ...protocol, key: 'topology', title: 'Network' })).toContain(
+      'on every network',
+    )
+    expect(find(cells, hops, { ...protocol, key: 'radio', title: 'Radio' })).toContain('with every radio')
+  })
+
+  it('speaks of the whole sweep if the chart holds an axis fixed, and of the chart in the details', () => {
+    const shown = { cells: [cell(0, 0, 4), cell(2, 0, 8)], measure: hops, x: degree, series: null, progress }
+    expect(findingOf({ ...shown, held: ['loss 0 %'], means: [4, 8, 9, 1] })).toMatchObject({
+      headline: 'Hops per delivery: the mean ranges from 1.00 to 9.00 across 4 settings',
+      details: [
+        'In this chart: Hops per delivery rise from 4.00 to 8.00 as mean degree grows from 8 to 30 (loss 0 %).',
+      ],
     })
-    const networks = named('topology', 'Network', ['Grid', 'Leipzig mesh', 'Star'])
-    const radios = named('radio', 'Radio', ['Ideal', 'Unit disk', 'CC2420'])
-    expect(find(apart, hops, radios, networks)).toContain(
-      'On Star, Ideal has 50 % fewer hops per delivery than Unit disk',
-    )
-    expect(find(apart, hops, networks, radios)).toMatch(/With CC2420, Grid has/)
-    const alike = [0, 1, 2].map((s) => cell(0, s, 6, 1))
-    expect(find(alike, hops, networks, null)).toContain('not yet clear which network is best')
-  })
-
-  it('names no winner if the intervals overlap or there are too few runs', () => {
-    expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toMatch(
-      /^PSVR leads in hops per delivery at mean degree 8, but its lead is not yet clear/,
-    )
-    expect(find([cell(0, 0, 6, 0, 1), cell(0, 1, 9, 0, 1)])).toContain('too few runs')
-  })
-
-  it('compares series only at the same x value', () =>
-    expect(find([cell(0, 0, 6), cell(1, 1, 9)])).toContain('only PSVR can be compared at mean degree 8'))
-
-  it('lets paired differences decide where there are some', () => {
-    const pair = (low: number, high: number): SweepDifference => ({
-      point_a: 0,
-      point_b: 1,
-      metric: 'hops_per_delivery',
-      n: 60,
-      mean: (low + high) / 2,
-      ci95_low: low,
-      ci95_high: high,
-    })
-    const wide = [cell(0, 0, 6, 2), cell(0, 1, 8, 2)]
-    expect(find(wide, hops, protocol, degree, [pair(1.5, 2.5)])).toContain('25 % fewer')
-    const narrow = [cell(0, 0, 6, 0.1), cell(0, 1, 8, 0.1)]
-    expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('not yet clear')
-  })
-
-  it('quotes both values if the relative difference would round to 100 %', () =>
-    expect(find([cell(0, 0, 5), cell(0, 1, 8420)])).toContain(
-      'At mean degree 8, PSVR has 5.00 hops per delivery, Shen 8,420',
-    ))
-
-  it('says "100 % fewer" if the best value is exactly zero', () =>
-    expect(find([cell(0, 0, 0), cell(0, 1, 3)], measureOf('duplicates'))).toContain(
-      '100 % fewer duplicate deliveries',
-    ))
-
-  it('compares the values of a categorical x axis', () => {
-    const cells = [cell(0, 0, 4), cell(1, 0, 8)]
-    expect(find(cells, hops, null, protocol)).toBe(
-      'PSVR has the fewest hops per delivery | PSVR has 50 % fewer hops per delivery than Shen.',
-    )
-  })
-
-  it('names the best series of each facet if it differs between facets', () => {
-    const cells = [cell(0, 0, 4), cell(0, 1, 8), { ...cell(0, 0, 9), fi: 1 }, { ...cell(0, 1, 1), fi: 1 }]
-    const text = findingOf({
-      cells,
-      measure: hops,
-      x: null,
-      series: protocol,
-      facet: degree,
-      compared: 'protocol',
-      differences: [],
-      progress,
-    })
-    expect(text.headline).toBe(
-      'Hops per delivery: PSVR is best at mean degree 8; Shen is best at mean degree 16',
-    )
-  })
-
-  it('holds a third axis at its first value, and says so', () => {
-    const cells = [cell(0, 0, 4), cell(0, 1, 8), { ...cell(0, 0, 9), fi: 1 }, { ...cell(0, 1, 1), fi: 1 }]
-    const facet = { ...degree, key: 'topology.n', title: 'Nodes' }
-    const shown = { cells, measure: hops, x: degree, series: protocol, facet, differences: [], progress }
-    expect(findingOf({ ...shown, compared: 'protocol' }).headline).toBe(
-      'PSVR has the fewest hops per delivery at mean degree 8 (nodes 8)',
-    )
   })
 
   it('says "nothing measured" if no point has a value', () =>
@@ -246,8 +127,8 @@ describe('a single line', () => {
     [[4, 2, 5], 'lowest at speed 16 m/s:'],
   ])('names the unit of its axis: %j', (means, text) => {
     const x = { ...degree, title: 'Speed', unit: 'm/s' }
-    const shown = { cells: line(...means), measure: hops, x, series: null, facet: null, differences: [] }
-    expect(findingOf({ ...shown, progress, compared: null }).headline).toContain(text)
+    const shown = { cells: line(...means), measure: hops, x, series: null, facet: null }
+    expect(findingOf({ ...shown, progress }).headline).toContain(text)
   })
 
   it('is not called flat if its confidence intervals are wide', () =>
@@ -370,7 +251,7 @@ describe('from the summary to a chart', () => {
       [0, 0, 4],
       [1, 0, 2],
     ])
-    expect(find(cells)).toContain('too few runs')
+    expect(find(cells)).toContain('not yet clear')
   })
 
   it('names the values of zipped axes together, and rounds computed range values', () => {
@@ -466,9 +347,7 @@ it('words the parameters of a class, and a number of chosen nodes', () => {
     listed: { is_set: title === 'routers' },
   }))
   const cells = [cell(0, 0, 0.5, 0.01), cell(1, 0, 0.7, 0.01), cell(0, 1, 0.6, 0.01), cell(1, 1, 0.8, 0.01)]
-  expect(
-    findingOf({ cells, measure: ratio, x, series, compared: null, differences: [], progress }).headline,
-  ).toBe(
+  expect(findingOf({ cells, measure: ratio, x, series, progress }).headline).toBe(
     'Delivery ratio: higher hop limit raises it at every number of routers; a higher number of routers raises it at every hop limit',
   )
 })

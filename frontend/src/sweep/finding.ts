@@ -1,24 +1,22 @@
 /** Writes the headline over a chart: the answer to the sweep's question, as far as the confidence intervals give one. */
 import { capitalise, count, plural } from '../util/format'
 import { sortBy } from '../util/lists'
-import type { SweepDifference } from '../wire/messages.gen'
-import { answer, kinds } from './answer'
+import type { Decision } from '../wire/messages.gen'
+import { answer } from './answer'
 import type { Answer } from './answer'
-import { whichIsBest } from './best'
 import type { ChartSpec } from './charts/spec'
-import { valueName } from './dimensions'
+import { numberAt, valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
-import { HEALING_TIME, whichHealsFastest } from './healing'
 import { notComparable } from './incomparable'
-import { few, relating, withInterval } from './intervals'
+import { few, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
-import { differInReachability, everybodyReached, sharesOfAll, withReach } from './reach'
+import { everybodyReached, withReach } from './reach'
 import type { Relative } from './relative'
 import { relativeAnswer } from './relativeText'
 import { fixedAxes, obstacleOf, type Cell, type View } from './results'
-import { starNote, tooFewReached } from './standing'
+import { starNote } from './standing'
 
 /** Which runs the cells are made of. */
 export interface Progress {
@@ -39,11 +37,10 @@ export interface Shown {
   x: Dimension | null
   series: Dimension | null
   facet?: Dimension | null
-  /** The key of the axis of which the sweep asks which value is best. */
-  compared: string | null
   /** The values of the axes that the chart holds fixed, such as "loss 5 %". */
   held?: readonly string[]
-  differences: readonly SweepDifference[]
+  /** The means of all points of the sweep, also of those that the chart does not show. */
+  means?: readonly number[]
   /** The reference, if the cells have relative values. */
   relative?: Relative | null
   progress: Progress
@@ -53,9 +50,19 @@ export interface Shown {
 const unhealedRuns = (cells: readonly Cell[]): number =>
   cells.reduce((sum, { spread }) => sum + (spread.unhealed ?? 0), 0)
 
+/** Returns the engine's answer to a goal. The engine has counted failed runs against their choices. */
+export function verdictOf({ headline, notes, cells }: Decision, progress: Progress): Answer {
+  const found = {
+    headline,
+    details: notes,
+    open: cells.some(({ needs_seeds }) => needs_seeds),
+  }
+  return provisional(found, { ...progress, failed: 0 }) ?? found
+}
+
 /**
- * Returns the headline and details for a chart. A verdict needs all runs; a provisional result appears only in the
- * details.
+ * Returns the headline and details for a chart that has no goal: a spread, a trend or relative values. They need all
+ * runs; a provisional result appears only in the details.
  */
 export function findingOf(shown: Shown): Answer {
   const found = shown.relative ? relativeAnswer(shown.cells, shown, shown.relative) : answerOf(shown)
@@ -66,6 +73,24 @@ export function findingOf(shown: Shown): Answer {
   const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
   if (shown.progress.truncated && shown.cells.length < points)
     return instead(found, 'No final answer: the chart lacks some points', 'Without them')
+  const drawn = [shown.x, shown.series, shown.facet].filter((dim) => dim && dim.values.length > 1)
+  if (shown.means?.length && (shown.held?.length || drawn.length > 2))
+    return {
+      ...instead(withHeld(found, shown), rangeOf(shown.means, shown.measure), 'In this chart'),
+      open: found.open,
+    }
+  return withHeld(found, shown)
+}
+
+/** Words the means of a sweep that has more axes than a sentence about trends has room for. */
+function rangeOf(means: readonly number[], measure: Measure): string {
+  const [low, high] = [Math.min(...means), Math.max(...means)].map((mean) => formatMeasure(mean, measure))
+  const range = low === high ? `is ${low}` : `ranges from ${low} to ${high}`
+  return `${capitalise(measure.title)}: the mean ${range} across ${plural(means.length, 'setting')}`
+}
+
+/** Adds the values that the chart holds fixed to a headline. */
+function withHeld(found: Answer, shown: Shown): Answer {
   // A relative answer already names the value on the axis of its reference.
   const axis = shown.relative?.dim
   const held = shown.held?.filter((name) => !axis?.values.some((_, at) => valueName(axis, at) === name))
@@ -93,24 +118,15 @@ export function provisional(found: Answer, progress: Progress): Answer | null {
 /** Answers the sweep's question from the cells, regardless of whether all runs have finished. */
 function answerOf(shown: Shown): Answer {
   const name = capitalise(shown.measure.title)
-  // The axis that is asked about comes first, wherever the chart has it. A third axis is held at its first value.
-  const roles = [
+  // A third axis is held at its first value.
+  const [asked, other, third] = [
     { dim: shown.x, at: (c: Cell) => c.xi },
     { dim: shown.series, at: (c: Cell) => c.si },
     { dim: shown.facet, at: (c: Cell) => c.fi },
   ].filter(({ dim }) => dim && dim.values.length > 1)
-  const [asked, other, third] = [
-    ...roles.filter(({ dim }) => dim?.key === shown.compared),
-    ...roles.filter(({ dim }) => dim?.key !== shown.compared),
-  ]
-  // A ranking holds at each value of the other axis, whereas an answer without a ranking is about both axes.
   const answered = shown.cells.filter((c) => !third?.at(c))
-  const why = obstacleOf(answered, asked?.dim, asked?.dim?.key === shown.compared ? null : other?.dim)
+  const why = obstacleOf(answered, asked?.dim, other?.dim)
   if (why) return answer(notComparable([shown.measure], [why]))
-  if (asked?.dim && asked.dim.key === shown.compared && !other && shown.measure.name === HEALING_TIME) {
-    const compared = shown.cells.map((c) => ({ ...c, si: asked.at(c), xi: 0 }))
-    return whichHealsFastest(compared, shown.measure, asked.dim, relating(shown.differences, HEALING_TIME))
-  }
   const unhealed = unhealedRuns(shown.cells)
   if (unhealed) {
     const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
@@ -128,44 +144,37 @@ function answerOf(shown: Shown): Answer {
 const turned = (cells: readonly Cell[]): Cell[] => cells.map((c) => ({ ...c, si: c.xi, xi: c.si }))
 
 /**
- * Chooses and writes the kind of answer: spread, ranking, trend or effects. In `all`, `si` indexes `asked` and `xi`
+ * Chooses and writes the kind of answer: spread, trend or effects. In `all`, `si` indexes `asked` and `xi`
  * indexes `other`.
  */
 function answerAlong(
   all: readonly Cell[],
   asked: Dimension | null,
   other: Dimension | null,
-  { measure, compared, differences }: Shown,
+  { measure }: Shown,
 ): Answer {
   const name = capitalise(measure.title)
   const cells = all.filter(({ spread }) => spread.mean !== null)
   const [first] = cells
   if (!first) return answer(`${name}: ${measure.group === 'Healing' ? 'not' : 'nothing'} measured`)
-  const ranks = asked && (asked.key === compared || (!other && (!asked.numeric || cells.length < 2)))
-  if (measure.name === DELIVERY_RATIO) {
-    if (ranks && differInReachability(all, asked)) return sharesOfAll(all, asked)
-    if (cells.every(({ spread }) => spread.min === 1)) return everybodyReached(all)
-  }
+  if (measure.name === DELIVERY_RATIO && cells.every(({ spread }) => spread.min === 1))
+    return everybodyReached(all)
   /** Appends the reach to the headline of an answer that keeps all points. */
   const stating = (found: Answer, line: readonly Cell[] = []): Answer => ({
     ...found,
     headline: found.headline + withReach(all, other ? [asked, other] : [asked], measure, line),
   })
   if (!asked) return stating(spreadOf(first, measure))
-  if (ranks) {
-    if (cells.every(({ biased }) => biased)) return answer(`${name}: ${tooFewReached(cells)}`)
-    const best = whichIsBest(cells, measure, asked, other, relating(differences, measure.name))
-    if (!other) return best
-    const why = obstacleOf(all, other)
-    if (why) {
-      const effect = `${notComparable([{ ...measure, title: `${measure.title} across ${kinds(other)}` }], [why])}.`
-      return { ...best, details: [...best.details, effect] }
-    }
-    const { text, open } = effectOf(cells, other, asked, measure.title)
-    const effect = `${capitalise(text)}${withReach(all, [other], measure)}.`
-    return { ...best, details: [...best.details, effect], open: best.open || open }
-  }
-  const line = sortBy(all, ({ si }) => Number(asked.values[si]))
+  if (!other && (!asked.numeric || cells.length < 2))
+    return stating(
+      answer(
+        rangeOf(
+          cells.flatMap(({ spread }) => spread.mean ?? []),
+          measure,
+        ),
+      ),
+    )
+  const line = sortBy(all, ({ si }) => numberAt(asked, si))
   if (!other) return stating(trend(turned(cells), measure, asked), line)
   const a = effectOf(turned(cells), asked, other, measure.counted ? 'them' : 'it')
   const b = effectOf(cells, other, asked, measure.counted ? 'them' : 'it')
@@ -221,6 +230,7 @@ export function caption(
     heat: 'Colour: the mean.',
     table: '',
     map: '',
+    winners: '',
   }
   const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
   const first = [base, ...held].filter(Boolean).join(', ')

@@ -26,14 +26,13 @@ const dots: SweepDots = {
 
 interface Case {
   view: Partial<View>
-  compared?: string
   /** The axis along which the metric cannot compare the `points`. */
   axis?: string
   points?: number[]
-  metric?: string
 }
 
-function found({ view: own, compared, axis = INTERVAL, points = [0, 1, 2, 3], metric = 'energy_j' }: Case) {
+function found({ view: own, axis = INTERVAL, points = [0, 1, 2, 3] }: Case) {
+  const metric = 'energy_j'
   const flags = { logX: false, logY: false, dots: true }
   const view: View = { chart: 'lines', metric, x: '', series: '', facet: '', fixed: {}, ...flags, ...own }
   const means = summaryOfDots(dots, dims, metric)
@@ -47,12 +46,10 @@ function found({ view: own, compared, axis = INTERVAL, points = [0, 1, 2, 3], me
   const relative = view.relative ? relativeTo(view.relative, recorded, dims, 100) : null
   const dim = (key: string) => dims.find((d) => d.key === key) ?? null
   return findingOf({
-    cells: cellsOf(relative?.summary ?? summary, dims, view, compared),
+    cells: cellsOf(relative?.summary ?? summary, dims, view),
     measure: (relative ?? recorded).measure,
     x: dim(view.x),
     series: dim(view.series),
-    compared: compared ?? null,
-    differences: [],
     relative,
     progress: { state: 'final', runs: 32, done: 32, failed: 0, truncated: false },
   })
@@ -63,22 +60,16 @@ const WHY = 'not comparable, because listening is left out; compare the total en
 
 it.each<[string, Case]>([
   ['a trend', { view: { x: INTERVAL } }],
-  ['a ranking', { view: { x: INTERVAL }, compared: INTERVAL }],
-  ['a ranking of names', { view: { x: PROTOCOL }, axis: PROTOCOL }],
-  ['a ranking that is spoilt in one place', { view: BOTH, compared: INTERVAL, points: [2, 3] }],
+  ['an effect that is spoilt in one place', { view: BOTH, points: [2, 3] }],
   ['the effect of the first axis', { view: BOTH }],
   ['the effect of the second axis', { view: BOTH, axis: PROTOCOL }],
   ['a relative value', { view: { ...BOTH, relative: { key: INTERVAL, at: 0 } } }],
-  ['the fastest healing', { view: { x: INTERVAL }, compared: INTERVAL, metric: 'healed_s' }],
 ])('gives the reason and another metric instead of %s', (_, given) => {
-  const title = given.metric ? 'Time to heal' : 'Energy use for sending and receiving'
+  const title = 'Energy use for sending and receiving'
   expect(found(given)).toEqual({ headline: `${title} is ${WHY}`, details: [], open: false })
 })
 
 it('still answers where the metric can compare', () => {
-  const ranking = found({ view: BOTH, compared: PROTOCOL })
-  expect(ranking.headline).toMatch(/^Protocol a has the lowest energy use .* at every interval/)
-  expect(ranking.details.at(-1)).toContain(`across values of interval is ${WHY}`)
   expect(found({ view: { x: INTERVAL }, points: [2, 3] }).headline).toContain('rises from 1.00 J to 2.00 J')
   expect(found({ view: { ...BOTH, relative: { key: PROTOCOL, at: 0 } } }).headline).toContain(
     'goes from +200',

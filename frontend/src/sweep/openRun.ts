@@ -6,7 +6,7 @@ import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { capitalise } from '../util/format'
-import type { SweepRun } from '../wire/messages.gen'
+import type { NewSession, SweepRun } from '../wire/messages.gen'
 import { pointName } from './dimensions'
 import { countsOf } from './failures/losses'
 import { runText, seedText } from './failures/words'
@@ -60,7 +60,7 @@ export function wordsOf({ runSession, recorded: { measure }, dims, job, maps }: 
 /** Opens the chosen run at the moment that is shown. With `explains`, it opens *Why?* for the moment's publication. */
 export function openRun(result: Result, run: SweepRun, explains = false): Promise<void> {
   void result.select(run.run)
-  const { chart, sweep } = sweepPage
+  const { sweep } = sweepPage
   return result.attempt(async () => {
     await result.runSession.settled
     if (result.selected !== run.run || sweepPage.sweep !== sweep) return
@@ -68,18 +68,35 @@ export function openRun(result: Result, run: SweepRun, explains = false): Promis
     const { sentence, name, detail, caveat } = wordsOf(result, run)
     const { at_s, to_s } = replayTimes(moment, run)
     const from_s = explains ? to_s : replay?.ready ? (replay.run.state?.t ?? at_s) : at_s
-    const earlier = opening.key
-    introduction.end()
-    if (!(await opening.replace({ scenario: run.document, from_s, digest: run.digest, play: false }))) return
-    sweepPage.leave()
-    if (explains && moment) [ui.why, ui.whySubscriber] = [moment.publication, moment.node ?? '']
-    notices.showWithRun(sentence, [name, detail, caveat].filter(Boolean).join(' '), {
-      label: 'Back to the sweep',
-      run() {
-        // The questions of the start page are about the run in Play, so the user's own run returns too.
-        if (opening.previousRuns.at(-1) === earlier) opening.goBack()
-        sweepPage.open(result.id, chart)
-      },
-    })
+    const asked = { scenario: run.document, from_s, digest: run.digest, play: false }
+    const hasOpened = await openFromSweep(
+      result,
+      asked,
+      sentence,
+      [name, detail, caveat].filter(Boolean).join(' '),
+    )
+    if (hasOpened && explains && moment) [ui.why, ui.whySubscriber] = [moment.publication, moment.node ?? '']
   })
+}
+
+/** Opens a session in Play, with a notice that leads back to the sweep. Returns false if a later request has overtaken it. */
+export async function openFromSweep(
+  result: Result,
+  asked: NewSession,
+  title: string,
+  text: string,
+): Promise<boolean> {
+  const [earlier, { chart }] = [opening.key, sweepPage]
+  introduction.end()
+  if (!(await opening.replace(asked))) return false
+  sweepPage.leave()
+  notices.showWithRun(title, text, {
+    label: 'Back to the sweep',
+    run() {
+      // The questions of the start page are about the run in Play, so the user's own run returns too.
+      if (opening.previousRuns.at(-1) === earlier) opening.goBack()
+      sweepPage.open(result.id, chart)
+    },
+  })
+  return true
 }

@@ -9,7 +9,7 @@ import { measureOf } from './measures'
 import { cellsOf, defaultView } from './results'
 import type { Cell, View } from './results'
 
-/** Returns the first chart of the sweep for this metric, with its headline. */
+/** Returns the first chart of the sweep for this metric, with the headline that it has without a goal. */
 export function pageOf(
   document: SweepDocument,
   dims: readonly Dimension[],
@@ -23,8 +23,6 @@ export function pageOf(
     measure: measureOf(metric),
     x: dims.find(({ key }) => key === view.x) ?? null,
     series: dims.find(({ key }) => key === view.series) ?? null,
-    compared: document.compare ?? null,
-    differences: summary.differences,
     progress: { state: 'final', runs, done: runs, failed: 0, truncated: false },
   })
   return { view, cells, ...finding }

@@ -6,7 +6,7 @@ import { asSweep } from './document'
 import type { Axis } from './document'
 import { biasNote } from './finding'
 import { pageOf } from './pageFixture'
-import { standingsFor } from './standing'
+import { butOf, caveatOf, standingsFor } from './standing'
 
 const FULL: Standing = {
   reach: 1,
@@ -23,10 +23,8 @@ const HALF: Standing = { ...FULL, reach: 0.5, is_starred: true, caveats: ['behin
 const MOST: Standing = { ...FULL, reach: 0.93, caveats: ['behind'] }
 const LOW: Standing = { ...FULL, reach: 0.4, best_reach: 0.4, caveats: ['low'] }
 const LATE: Standing = { ...FULL, in_time: 40, most_in_time: 100, caveats: ['postponed'] }
-const cut = (standing: Standing): Standing => ({ ...standing, reachability: 'different' })
 
 const PROTOCOLS = { path: 'protocol', values: ['P', 'Q', 'R'].map((name) => ({ name })) }
-const LOSS = { path: 'radio.loss', values: [0, 0.2] }
 const SIZE = { path: 'topology.n', values: [10, 20, 40] }
 
 /** Returns the page for points that are given as [mean, standing along every axis]. Protocols are compared. */
@@ -45,91 +43,45 @@ function page(metric: string, axes: Axis[], ...given: [number, Standing][]) {
       min: mean - half,
       max: mean + half,
     }
-    const at = dims.length > 1 ? [Math.floor(point / 3), point % 3] : [point]
     return {
       point,
-      values: Object.fromEntries(dims.map(({ key, values }, i) => [key, values[at[i]!]])),
+      values: Object.fromEntries(dims.map(({ key, values }) => [key, values[point]])),
       metrics: { [metric]: spread },
       standings: Object.fromEntries(dims.map(({ key }) => [key, standing])),
     }
   })
   return pageOf(document, dims, { points, differences: [] } as unknown as SweepSummary, metric)
 }
-const best = (metric: string, ...given: [number, Standing][]): string =>
-  page(metric, [PROTOCOLS], ...given).headline
 
-describe('a ranking', () => {
-  it('words the battery life without a double superlative, and keeps the decimals that set two counts apart', () => {
-    const late = { ...LATE, in_time: 59 / 3, most_in_time: 20 }
-    expect(best('least_battery_days', [9, late], [5, FULL])).toBe(
-      'P has the longest time until the first battery is empty, but makes 19.7 deliveries in the measured time, against 20',
-    )
-  })
-
-  it('lets a starred value lose', () => {
-    expect(best('bytes', [5, FULL], [9, HALF])).toBe('P sends the fewest bytes')
-    expect(best('bytes', [5, FULL], [5.1, HALF])).toBe('P leads in bytes sent, but its lead is not yet clear')
-  })
-
-  it('says that a starred value with a better mean is not ranked', () => {
-    const { headline, cells } = page('bytes', [PROTOCOLS], [5, FULL], [2, HALF], [9, FULL])
-    expect(headline).toBe('Of the protocols that reach enough subscribers, P sends the fewest bytes')
-    expect(biasNote(cells)).toContain('can lose, but cannot win')
-  })
-
-  it('ranks rivals with an equal reach, however low it is', () =>
-    expect(best('bytes', [5, LOW], [9, LOW])).toBe(
-      'P sends the fewest bytes, but reaches only 40 % of all subscribers',
-    ))
-
-  it('words two caveats of tied values, and counts the rest', () =>
-    expect(best('bytes', [1, MOST], [1, { ...MOST, reach: 0.95 }], [1, { ...MOST, reach: 0.97 }])).toMatch(
-      /tie in bytes sent, but P reaches 93 .*, and Q reaches 95 .*, and 1 more of them does less too$/,
-    ))
-
-  it('says where the winner falls behind', () =>
-    expect(
-      page('bytes', [LOSS, PROTOCOLS], [5, FULL], [9, FULL], [9, FULL], [5, MOST], [9, FULL], [9, FULL])
-        .headline,
-    ).toBe(
-      'P sends the fewest bytes at every loss, but reaches 93 % of all subscribers, against 100 % (at loss 20 %)',
-    ))
-
-  it('says if old results do not tell the reach', () => {
-    const unknown: Standing = { ...FULL, reach: null, caveats: ['unknown'], reachability: 'unknown' }
-    expect(best('bytes', [5, unknown], [9, unknown])).toContain('but reaches an unknown share')
-    expect(best('delivery_ratio', [1, unknown], [1, unknown])).toBe(
-      'Every reachable subscriber is reached in every run',
-    )
-  })
-
-  it('takes no healing time from a starred value', () => {
-    expect(best('healed_s', [5, FULL], [2, HALF], [9, FULL])).toBe(
-      'Of the protocols that reach enough subscribers, P heals fastest, in 5.00 ± 0.10 s',
-    )
-    expect(best('healed_s', [5, FULL], [2, HALF])).toBe(
-      'P healed in every run, in 5.00 ± 0.10 s; Q reaches 50 % of all subscribers, against 100 %',
-    )
-    expect(best('healed_s', [5, FULL], [5.1, HALF])).toBe(
-      'No clear difference in the time to heal between P and Q',
-    )
-  })
+it('the note of a chart explains a starred value', () => {
+  const { cells } = page('bytes', [PROTOCOLS], [5, FULL], [2, HALF], [9, FULL])
+  expect(cells.map(({ biased }) => biased)).toEqual([false, true, false])
+  expect(biasNote(cells)).toContain('can lose, but cannot win')
 })
 
-describe('the delivery ratio', () => {
-  it('gives way to the reach if the rivals differ in who is reachable', () =>
-    expect(best('delivery_ratio', [1, cut(HALF)], [0.8, cut(FULL)], [0.9, cut(MOST)])).toBe(
-      'Of all subscribers, Q reaches 100 %, R 93 % and P 50 %',
-    ))
+it('a caveat keeps the decimals that set two counts apart', () =>
+  expect(caveatOf({ ...LATE, in_time: 59 / 3, most_in_time: 20 })).toBe(
+    'makes 19.7 deliveries in the measured time, against 20',
+  ))
 
-  it('claims every subscriber only at a reach of 100 %', () => {
-    expect(best('delivery_ratio', [1, FULL], [1, FULL])).toBe('Every subscriber is reached, in every run')
-    const low: Standing = { ...LOW, reachability: 'equal' }
-    expect(best('delivery_ratio', [1, low], [1, low])).toBe(
-      'Every reachable subscriber is reached in every run, but only 40 % of all subscribers',
-    )
-  })
+it('two caveats of tied values are worded, and the rest is counted', () => {
+  const tied = [0.93, 0.95, 0.97].map((reach, k) => ({ name: 'PQR'[k]!, standing: { ...MOST, reach } }))
+  expect(butOf(tied)).toMatch(/but P reaches 93 .*, and Q reaches 95 .*, and 1 more of them does less too$/)
 })
+
+it.each<[Standing, string]>([
+  [FULL, 'Every subscriber is reached, in every run'],
+  [
+    { ...LOW, reachability: 'equal' },
+    'Every reachable subscriber is reached in every run, but only 40 % of all subscribers',
+  ],
+  [
+    { ...FULL, reach: null, caveats: ['unknown'], reachability: 'unknown' },
+    'Every reachable subscriber is reached in every run',
+  ],
+])('a delivery ratio of 100 %% claims every subscriber only at a full reach: %#', (standing, headline) =>
+  expect(page('delivery_ratio', [SIZE], [1, standing], [1, standing]).headline).toBe(headline),
+)
 
 describe('a trend', () => {
   it.each([
@@ -156,19 +108,17 @@ describe('a sweep without deliveries', () => {
     [9, whole],
   ]
 
-  it('lets no network without links win a metric of recovery', () => {
-    const { headline, cells } = page('healed_s', [PROTOCOLS], ...given)
-    expect(headline).toMatch(/that connect enough nodes, Q heals fastest/)
+  it('stars a network without links in a metric of recovery', () => {
+    const { cells } = page('healed_s', [PROTOCOLS], ...given)
     expect(biasNote(cells)).toContain('connects clearly fewer nodes')
     expect(page('stabilised_s.tree', [SIZE], ...given).headline).toContain(
       'from 0 % to 100 % of the pairs of nodes',
     )
   })
 
-  it('names no winner if no network has a link', () => {
+  it('says so if no network has a link', () => {
     const lone: Standing = { ...apart, best_reach: 0, caveats: ['low'] }
-    const { headline, cells } = page('healed_s', [PROTOCOLS], [1, lone], [2, lone])
-    expect(headline).toBe('Too few nodes are connected to tell which heals fastest')
+    const { cells } = page('healed_s', [PROTOCOLS], [1, lone], [2, lone])
     expect(biasNote(cells)).toContain('connects no nodes')
   })
 

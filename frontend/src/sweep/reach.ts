@@ -1,45 +1,17 @@
 /** Words what a sweep's headline says about the share of all subscribers that its points reach. */
-import { andList } from '../util/format'
-import { minBy, sortBy, sumBy } from '../util/lists'
+import { minBy } from '../util/lists'
 import type { Standing } from '../wire/messages.gen'
-import { answer, kinds } from './answer'
+import { answer } from './answer'
 import type { Answer } from './answer'
-import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
-import { linesOf } from './intervals'
 import { DELIVERY_RATIO } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
-import { butOf, caveatOf, keeping, ofWhom, reachWords, shareText } from './standing'
-
-/** A headline has room for the reach of so many values. */
-const MOST_VALUES = 4
+import { caveatOf, keeping, ofWhom, shareText } from './standing'
 
 /** Returns the standing of a cell among the cells that differ from it only on this axis. */
-export const standingOf = (cell: Cell, axis: Dimension | null): Standing | undefined =>
+const standingOf = (cell: Cell, axis: Dimension | null): Standing | undefined =>
   axis ? cell.standings?.[axis.key] : Object.values(cell.standings ?? {})[0]
-
-/** Names the cells, in which `si` indexes the compared axis, for `butOf`. */
-export const winnersOf = (cells: readonly Cell[], compared: Dimension): Parameters<typeof butOf>[0] =>
-  cells.map((cell) => ({ name: valueName(compared, cell.si), standing: standingOf(cell, compared) }))
-
-/** Returns the caveat about fewer deliveries to make, for a sentence that gives the reach already. */
-export const ifEased = (cells: readonly Cell[], compared: Dimension): string =>
-  butOf(
-    winnersOf(cells, compared).map(({ name, standing }) => ({
-      name,
-      standing: standing && keeping(standing, (caveat) => caveat === 'fewer-deliveries'),
-    })),
-    false,
-  )
-
-/** Says why these starred cells are not ranked. Only a single cell gets its numbers. */
-export function whyStarred(cells: readonly Cell[], compared: Dimension): string {
-  const names = [...new Set(cells.map(({ si }) => valueName(compared, si)))]
-  if (cells.length === 1) return `${names[0]} ${caveatOf(standingOf(cells[0]!, compared))}`
-  const { verb, does, whom } = reachWords(cells)
-  return `${names.length === 1 ? `${names[0]} ${does}` : `the other ${kinds(compared)} ${verb}`} too few ${whom}`
-}
 
 const reachesOf = (cells: readonly Cell[]): number[] =>
   cells.flatMap((cell) => standingOf(cell, null)?.reach ?? [])
@@ -48,29 +20,6 @@ const reachesOf = (cells: readonly Cell[]): number[] =>
 function rangeOf(cells: readonly Cell[]): string {
   const reaches = reachesOf(cells)
   return [...new Set([Math.min(...reaches), Math.max(...reaches)].map(shareText))].join(' to ')
-}
-
-/** Returns whether the rivals on this axis differ in who is reachable, which makes their delivery ratios incomparable. */
-export const differInReachability = (cells: readonly Cell[], axis: Dimension): boolean =>
-  cells.some((cell) => standingOf(cell, axis)?.reachability === 'different')
-
-/** Answers a question about the delivery ratio with the reach of each value of `compared`, which `si` indexes. */
-export function sharesOfAll(cells: readonly Cell[], compared: Dimension): Answer {
-  const known = linesOf(cells, 'si').filter((line) => reachesOf(line).length)
-  const lines = sortBy(known, (line) => -sumBy(reachesOf(line), Number) / reachesOf(line).length)
-  const shares = lines.map(
-    (line, i) => `${valueName(compared, line[0].si)}${i ? '' : ' reaches'} ${rangeOf(line)}`,
-  )
-  const isLong = shares.length > MOST_VALUES
-  const listed = isLong ? `${shares[0]} at the top, and ${shares.at(-1)} at the bottom` : andList(shares)
-  const but = lines[0]?.map((cell) => ifEased([cell], compared)).find(Boolean) ?? ''
-  return {
-    ...answer(`Of all subscribers, ${listed}${but}`),
-    details: [
-      `The delivery ratio leaves out unreachable subscribers, and the ${kinds(compared)} differ in who is reachable.`,
-      ...(isLong ? [`In order, ${andList(shares)}.`] : []),
-    ],
-  }
 }
 
 /** Words the result for cells whose delivery ratio is 100 % in every run. */

@@ -77,7 +77,7 @@ function chart(
   const shown = { cells, measure, x: dim('x'), series: dim('series'), facet: null, progress }
   return {
     spec: specOf({ view, dots, ...shown }),
-    ...findingOf({ ...shown, compared: 'protocol', differences: [], relative }),
+    ...findingOf({ ...shown, relative }),
     note: unpaired(cells, shown, progress, relative, SEEDS),
   }
 }
@@ -179,9 +179,7 @@ it.each([
     x: dim(view.x),
     series: dim(view.series),
     facet: dim(view.facet),
-    compared: 'protocol',
     held,
-    differences: [],
     relative,
     progress: { state: 'final', runs: 24, done: 24, failed: 0, truncated: false },
   })

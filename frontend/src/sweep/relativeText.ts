@@ -2,7 +2,7 @@
 import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
 import { answer, named, where, type Answer } from './answer'
-import { valueName, withUnit, type Dimension } from './dimensions'
+import { numberAt, valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
 import { differenceText, mean, meanTexts } from './intervals'
 import { measureOf } from './measures'
@@ -104,7 +104,7 @@ function percentages(
   const rivals = groupsOf(cells, rival)
   const further = [series, facet].flatMap((d) => (d && d !== dim && d.values.length > 1 ? d : []))
   const isFirst = ({ si, fi }: Cell): boolean => further.every((d) => (d === series ? si : fi) === 0)
-  const trends = rivals.map((own) => sortBy(own.filter(isFirst), ({ xi }) => Number(x?.values[xi])))
+  const trends = rivals.map((own) => sortBy(own.filter(isFirst), ({ xi }) => (x ? numberAt(x, xi) : 0)))
   // A trend needs lines along x that have the same ends.
   const isTrend = x?.numeric && x.values.length > 1 && trends.every((line) => line.length === x.values.length)
   const lines = isTrend ? trends : rivals

@@ -7,21 +7,26 @@ import type {
   Protocol,
   SweepDots,
   SweepFailure,
+  SweepGoal,
   SweepRun,
   SweepSpread,
   SweepSummary,
 } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { PAPER_CARDS } from './cards.gen'
-import type { DrawnChart } from './charts/export'
+import type { DrawnChart, Exportable } from './charts/export'
 import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
 import { asSweep, pathsOf, pointsOf } from './document'
-import type { SweepDocument } from './document'
+import type { Axis, SweepDocument } from './document'
 import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
+import { cellAt } from './goal/cells'
+import { Decisions } from './goal/decisions.svelte'
+import { metricOf } from './goal/goal'
+import { shownGoal } from './goal/shownGoal'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { filledIn } from '../run/automatic'
 import { measureOf, defaultMeasures, importantFirst, successorOf, protocolsOnAxes } from './measures'
@@ -59,6 +64,9 @@ export class Result {
   refusal = $state('')
   view = $state.raw<View | null>(null)
   chart = $state.raw<DrawnChart | null>(null)
+  /** What is drawn instead of a chart: the failure map or the winner map. */
+  picture = $state.raw<Exportable | null>(null)
+  readonly decisions = new Decisions(() => this.id)
   /** Address of this result with the present chart. */
   address = $state(location.pathname + location.hash)
   /** What is wrong with the address, until the chart's settings change. */
@@ -94,7 +102,7 @@ export class Result {
   readonly protocol = $derived(
     this.protocols.find((p) => p.name === this.document?.base.protocol.name) ?? null,
   )
-  private readonly fields = $derived(
+  readonly fields = $derived(
     this.document && this.schema ? fieldsToVary(this.document.base, this.schema, this.protocols) : [],
   )
   readonly dims = $derived(
@@ -157,6 +165,17 @@ export class Result {
   readonly selectedNode = $derived(
     this.maps.map?.nodes.find(({ runs }) => runs.includes(this.selected ?? -1))?.node,
   )
+  /** The goal that the headline answers; null if the view compares nothing, or is about failing nodes. */
+  readonly goal = $derived(
+    this.document && this.view && !this.maps.isShown
+      ? shownGoal(this.document, this.dims, this.view, this.recorded.measure)
+      : null,
+  )
+  /** The chosen cell of the winner map, which has the values that a chart holds fixed. */
+  readonly cell = $derived(
+    this.decisions.shown ? cellAt(this.decisions.shown, this.view?.fixed ?? {}) : undefined,
+  )
+  readonly hasMap = $derived((this.decisions.shown?.cells.length ?? 0) > 1)
   private readonly firstView = $derived.by((): View | null => {
     const view = this.document && defaultView(this.document, this.dims, this.metrics)
     return view && this.maps.axis
@@ -288,6 +307,7 @@ export class Result {
       this.summary = summary
       this.summaryVersion = version
       if (!this.view && this.firstView) this.readUrl(this.firstView)
+      await this.decide()
       if (this.job.failed) this.failures = await sweepsApi.failures(this.id)
       await this.maps.refresh(this.job)
       await this.fetchDots()
@@ -326,11 +346,22 @@ export class Result {
     this.selectWorst()
   }
 
+  private decide(): Promise<void> {
+    return this.decisions.ask(this.summary?.points.length ? this.goal : null, this.summaryVersion)
+  }
+
+  /** Shows another goal, and its metric in the charts. Only this visitor's address changes. */
+  setGoal(goal: SweepGoal): void {
+    const metric = metricOf(goal)
+    this.setView({ goal, ...(this.metrics.includes(metric) && { metric }) })
+  }
+
   setView(change: Partial<View>): void {
     if (!this.view) return
     this.view = { ...this.view, ...change }
     this.addressNote = ''
     this.updateUrl()
+    void this.decide()
     if (this.view.metric !== this.dotsMetric || this.wantedDots !== this.dotsLimit) {
       this.loadedDots = null
       this.fetchDots().catch((error: unknown) => (this.actionError = asProblem(error)))
@@ -415,23 +446,31 @@ export class Result {
 
   /**
    * Starts the question as the sentence words it, by default with its seeds, and opens it with the same chart if it has
-   * the same axes. If only seeds are added, the server reuses the finished runs.
+   * the same axes. `axes` replace the stored axes. If only seeds or values are added, the server reuses the finished runs.
    */
-  async startAgain(seeds?: number): Promise<void> {
+  async startAgain(seeds?: number, axes?: Axis[]): Promise<void> {
     const { document, draft, view, firstView, wanted } = this
     if (!document) return
     const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
+    // The server may have the new sweep already, with another goal.
+    const shown = view && { ...view, goal: view.goal ?? document.goal }
     const chart = new URLSearchParams(
-      isSameChart && view && firstView ? formatView(view, firstView, this.dims, null, this.paper?.chart) : '',
+      isSameChart && shown && firstView
+        ? formatView(shown, firstView, this.dims, null, this.paper?.chart)
+        : draft.fragment,
     )
     const metric = wanted ?? view?.metric
     if (draft.isRevised && metric) chart.set('y', metric)
-    if (wanted && view?.chart === 'map') chart.set('chart', 'lines')
+    if (wanted && (view?.chart === 'map' || view?.chart === 'winners')) chart.set('chart', 'lines')
     this.starting = true
     await this.attempt(async () => {
       const job = await (draft.isRevised
         ? draft.start(seeds)
-        : sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions }))
+        : sweepsApi.start({
+            ...document,
+            axes: axes ?? document.axes,
+            repetitions: seeds ?? document.repetitions,
+          }))
       if (job && !this.closed) sweepPage.open(job.id, chart.toString())
     })
     this.starting = false

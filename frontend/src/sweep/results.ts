@@ -4,6 +4,7 @@ import type {
   Incomparable,
   Standing,
   SweepDots,
+  SweepGoal,
   SweepPoint,
   SweepSpread,
   SweepSummary,
@@ -11,12 +12,14 @@ import type {
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
+import { metricOf } from './goal/goal'
 import { standingsFor } from './standing'
 import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
-export type ChartKind = 'map' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
-export const CHARTS: readonly (readonly [ChartKind, string])[] = [
+export type ChartKind = 'winners' | 'map' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
+const CHARTS: readonly (readonly [ChartKind, string])[] = [
+  ['winners', 'Winner map'],
   ['map', 'Map'],
   ['lines', 'Lines'],
   ['box', 'Boxes'],
@@ -25,6 +28,12 @@ export const CHARTS: readonly (readonly [ChartKind, string])[] = [
   ['heat', 'Heat map'],
   ['table', 'Table'],
 ]
+
+/** Returns the kinds of chart that a sweep has. `hasFailureMap`: every node fails in turn. */
+export const chartsOf = (dims: readonly Dimension[], hasFailureMap: boolean): typeof CHARTS =>
+  CHARTS.filter(([kind]) =>
+    kind === 'winners' ? dims.some(({ values }) => values.length > 1) : kind !== 'map' || hasFailureMap,
+  )
 
 /** The value of an axis to which a chart relates the other values: the key of the axis, and an index. */
 export interface Reference {
@@ -41,13 +50,15 @@ export interface View {
   series: string
   /** The axis with one small chart per value; empty: none. */
   facet: string
-  /** The chosen value of each other axis, by index. */
+  /** The chosen value of each other axis, by index. These values also choose the cell of the winner map. */
   fixed: Record<string, number>
   logX: boolean
   logY: boolean
   dots: boolean
   /** Missing: the chart shows the metric itself. */
   relative?: Reference | undefined
+  /** The visitor's goal, which replaces the goal of the document. */
+  goal?: SweepGoal | undefined
 }
 
 /** One point of the grid in a chart. */
@@ -131,14 +142,14 @@ const MOST_LINES = 6
 
 /**
  * Returns the initial chart settings: the longest numeric axis along x, and the compared axis as series. A compared axis
- * with too many values goes along x instead.
+ * with too many values goes along x instead. A sweep with a goal opens with its winner map.
  */
 export function defaultView(
   document: SweepDocument,
   dims: readonly Dimension[],
   metrics: readonly string[],
 ): View {
-  const compared = dims.find(({ key }) => key === document.compare)
+  const compared = dims.find(({ key }) => key === (document.compare ?? document.goal?.choose[0]))
   const rest = dims.filter((d) => d !== compared)
   const isLong = compared !== undefined && compared.values.length > MOST_LINES
   const x = isLong ? compared : (longest(rest.filter((d) => d.numeric)) ?? longest(rest) ?? compared)
@@ -146,8 +157,8 @@ export function defaultView(
   const series = (compared === x ? undefined : compared) ?? others.find((d) => d.values.length <= MOST_LINES)
   const log = x !== undefined && isLog(document, x.key)
   return {
-    chart: 'lines',
-    metric: metrics[0] ?? '',
+    chart: document.goal ? 'winners' : 'lines',
+    metric: document.goal ? metricOf(document.goal) : (metrics[0] ?? ''),
     x: x?.key ?? '',
     series: series?.key ?? '',
     facet: '',

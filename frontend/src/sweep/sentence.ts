@@ -12,7 +12,7 @@ import type { CatalogueEntry } from '../wire/messages.gen'
 import type { Schema } from '../wire/schema'
 import { sizeOf } from './compositeAxes'
 import { isCalmStorm } from './conditions'
-import { asPercent, dimensionsOf, withUnit } from './dimensions'
+import { asPercent, dimensionsOf, numberAt, withUnit } from './dimensions'
 import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
 import type { Axis, SweepDocument } from './document'
 import { failureAxisOf } from './failures/axis'
@@ -125,8 +125,9 @@ function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
     if (path === 'topology.n') return plural(n, 'network size')
     return isThing ? plural(n, noun) : `${plural(n, 'value')} of ${noun}`
   }
-  const values = dim.values.map(Number)
+  const values = dim.values.map((_, at) => numberAt(dim, at))
   const [low, high] = [Math.min(...values), Math.max(...values)].map((x) => withUnit(dim, values.indexOf(x)))
+  if (dim.isCounted) return `${low} to ${high} ${inSentence(dim.title)}`
   return path === 'topology.n' ? `${low} to ${high} nodes` : `${noun} from ${low} to ${high}`
 }
 

@@ -5,8 +5,8 @@ import type { Figures, Standing, SweepPoint } from '../wire/messages.gen'
 /** A sentence has room for so many different caveats. */
 const MOST_CLAUSES = 2
 
-const OF_SUBSCRIBERS = { verb: 'reach', does: 'reaches', done: 'reached', whom: 'subscribers' }
-const OF_NODES = { verb: 'connect', does: 'connects', done: 'connected', whom: 'nodes' }
+const OF_SUBSCRIBERS = { does: 'reaches', whom: 'subscribers' }
+const OF_NODES = { does: 'connects', whom: 'nodes' }
 
 /** Returns whether the connected pairs of nodes take the place of the reach. */
 const countsNodes = (standing: Standing | undefined): boolean => standing?.reachability === 'nodes'
@@ -24,12 +24,6 @@ export function starNote(cells: Parameters<typeof reachWords>[0]): string {
     return 'connects no nodes, so it has nothing to heal, and cannot win'
   const { does, whom } = reachWords(cells)
   return `${does} clearly fewer ${whom} than its best rival, so it can lose, but cannot win`
-}
-
-/** Says that none of these cells can win. */
-export function tooFewReached(cells: Parameters<typeof reachWords>[0]): string {
-  const { done, whom } = reachWords(cells)
-  return `too few ${whom} are ${done} to tell`
 }
 
 /** Returns a point's standings by axis for this metric. */

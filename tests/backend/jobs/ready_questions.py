@@ -6,6 +6,7 @@ treat them as the server does, but in a plain loop instead of on Spark.
 
 import json
 import sys
+from contextlib import suppress
 from itertools import combinations
 from statistics import fmean, stdev
 
@@ -24,7 +25,9 @@ from engine.run.batch import columns
 from engine.run.setup.checks import checked
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps import load_sweep
+from engine.sweeps.decision.decide import decide
 from engine.sweeps.forecast import foreseen_values
+from engine.sweeps.goal_checks import goal_of_metric
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.reach import Reaches
@@ -156,7 +159,7 @@ def interval(values):
 
 
 def simulate(document):
-    """Run the sweep, and return its rows and the fields of the server's summary that a headline reads."""
+    """Run the sweep, and return its rows, the fields of the summary that a chart reads, and its verdicts by metric."""
     sweep = load(document)
     player, seeds = Player(sweep), sweep.repetitions
     rows = [player.row(run) for run in range(sweep.runs)]
@@ -192,7 +195,13 @@ def simulate(document):
         "reach_warning": reaches.warning(),
         "incomparable": incomparable_points(sweep, sweep.points),
     }
-    return {"rows": rows, "summary": summary}
+    decisions = {}
+    for name in sweep.metrics if sweep.compared else ():
+        with suppress(ScenarioError):  # the metric cannot compare these values
+            decisions[name] = decide(
+                sweep, goal_of_metric(sweep, name), lambda _: [columns(rows)]
+            ).model_dump()
+    return {"rows": rows, "summary": summary, "decisions": decisions}
 
 
 def automatic(document):

@@ -6,24 +6,23 @@ import { drawRows } from './rows'
 import type { Size } from './scales'
 import { hueOf, type ChartSpec } from './spec'
 import { circle, styleOf, type ChartTheme } from './style'
-import { svgElement, type Point } from './svg'
-import type { Tie } from './tie'
+import { svgElement } from './svg'
 import { ring } from './words'
 
 export interface Chart {
   /** The picture, and above it the ring around a selected dot. Hovering therefore does not redraw the picture. */
   layers: [SVGSVGElement, SVGSVGElement]
-  /** Where the button for more seeds belongs, if the chart shows a tie. */
-  action: Point | undefined
+  /** The height of a run's dot, or undefined if it is not drawn. */
+  heightOf(run: number): number | undefined
   /** The nearest run, which a mouse must be close to, and after it the runs whose dots overlap its dot. */
   runsAt(x: number, y: number, mouse: boolean): number[]
   /** Marks the dots of runs, and labels each with a title and a value. */
   mark(runs: readonly { run: number; words: [string, string] }[]): void
 }
 
-export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: Tie | null): Chart {
+export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme): Chart {
   const inRows = spec.rows.length > 0
-  const { svg, spots, radius, top, right, action } = (inRows ? drawRows : drawAxes)(spec, frame, theme, tie)
+  const { svg, spots, radius, top, right } = (inRows ? drawRows : drawAxes)(spec, frame, theme)
   const size = { width: frame.width, height: Number(svg.getAttribute('height')) }
   // Plot labels its groups without giving them a role. The table is the chart's text for screen readers.
   svg.setAttribute('aria-hidden', 'true')
@@ -42,7 +41,7 @@ export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: 
   const overlay = svgElement('svg', { ...size, 'font-family': theme.sans, 'aria-hidden': 'true' })
   return {
     layers: [svg, overlay],
-    action,
+    heightOf: (run) => spots.find(({ dot }) => dot.run === run)?.y,
     runsAt(x, y, mouse) {
       const hit = spots[grid.nearest(x, y, mouse ? (radius ? 24 : 60) : Infinity)]
       if (!hit) return []

@@ -34,14 +34,16 @@ function stepsOf({ spread, si, fi }: Cell, unit: number): Step[] {
 /** Groups the dots by series and facet. */
 const samplesOf = (dots: readonly Dot[]) => groupsOf(dots, ({ s, f }) => `${s}/${f}`)
 
-/** A histogram, with each dot at its value inside its bar. */
-export function histogram(dots: readonly Dot[]): { bins: Bin[]; dots: Dot[] } {
+/** A histogram, with each dot at its value inside its bar. Equal values get a narrow bar on the scale `extent`. */
+export function histogram(dots: readonly Dot[], extent?: [number, number]): { bins: Bin[]; dots: Dot[] } {
   const values = dots.map(({ y }) => y)
-  const [least, hi] = [Math.min(...values), Math.max(...values)]
-  // If all values are equal, their bar ends at that value, so that it does not reach beyond 100 %.
-  const lo = least === hi && hi > 0 ? 0 : least
+  const [lo, hi] = extent ?? [Math.min(...values), Math.max(...values)]
   const width = (hi - lo) / BINS || 1
-  const startOf = ({ y }: Dot): number => lo + width * Math.min(BINS - 1, Math.floor((y - lo) / width))
+  // A bar of equal values is centred on them, but does not reach below 0 or beyond 100 %.
+  const startOf = ({ y }: Dot): number =>
+    extent
+      ? Math.max(lo, Math.min(hi - width, y - width / 2))
+      : lo + width * Math.min(BINS - 1, Math.floor((y - lo) / width))
   const found = { bins: [] as Bin[], dots: [] as Dot[] }
   for (const sample of samplesOf(sortBy(dots, ({ y }) => y)))
     for (const inside of groupsOf(sample, startOf)) {

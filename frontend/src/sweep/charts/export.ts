@@ -10,7 +10,8 @@ const TITLE = 20
 const CAPTION = 13
 
 /** A picture on the page, with the text that belongs to it. */
-export interface Exportable extends Pick<Chart, 'layers'> {
+export interface Exportable {
+  layers: readonly [SVGSVGElement, ...SVGSVGElement[]]
   theme: Theme
   /** The text changes with the progress of a sweep, which does not redraw the chart. */
   words: () => { title: string; caption: string }

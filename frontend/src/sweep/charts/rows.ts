@@ -8,10 +8,9 @@ import { hueOf, type ChartSpec, type Row } from './spec'
 import { diamond, styleOf, type ChartTheme } from './style'
 import { halo, svgElement, svgText, wrapped, type Picture } from './svg'
 import { smallestOf, swarms } from './swarm'
-import type { Tie } from './tie'
 
-/** The heights of the axis with its title, of a group's heading, and of the text of a tie, px. */
-const [AXIS, HEADING, TIE] = [44, 28, 62]
+/** The heights of the axis with its title, and of a group's heading, px. */
+const [AXIS, HEADING] = [44, 28]
 /** Rows are at least this high, so a chart with many rows is higher than its frame. */
 const LOWEST = 44
 
@@ -31,7 +30,7 @@ export const axisTitle = (title: string, left: number, width: number): { text: s
   dy: 7.2 * title.length < left - 28 ? 17 : 36,
 })
 
-export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: Tie | null): Picture {
+export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme): Picture {
   const { color } = theme
   const { width } = frame
   const longest = Math.max(...spec.rows.map(({ name }) => name.length))
@@ -43,20 +42,8 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   const means = new Map(spec.means.map((mean) => [keyOf(mean), mean]))
   const values = spec.rows.map((row) => dotsAt.get(keyOf(row))?.map(({ y }) => x(y)) ?? [])
 
-  // The bracket of a tie stands beside the dots of its rows. If it has no room there, or would enclose another row, a
-  // text below the axis names the rows.
-  const [first = 0, last = 0] = tie?.rows ?? []
-  const taken = spec.rows.slice(first, last + 1).flatMap((row, k) => {
-    const mean = means.get(keyOf(row))
-    return [...values[first + k]!, ...(mean ? [x(mean.low), x(mean.high)] : [])]
-  })
-  const [from, to] = [Math.min(...taken) - 44, Math.max(...taken) + 44]
-  const tieWidth = 24 + 6.2 * (tie?.text.length ?? 0)
-  const side = last - first > 1 ? 0 : to + tieWidth < width ? 1 : from - tieWidth > left ? -1 : 0
-  const below = AXIS + (tie && !side ? TIE : 0)
-
   const headings = new Set(spec.rows.map(({ group }) => group).filter(Boolean)).size * HEADING
-  const pitch = Math.max(LOWEST, Math.min(260, (frame.height - below - headings) / spec.rows.length))
+  const pitch = Math.max(LOWEST, Math.min(260, (frame.height - AXIS - headings) / spec.rows.length))
   const bottom = headings + pitch * spec.rows.length
   const ticks = Math.max(2, Math.floor((right - left) / 110))
   const tickFormat = (value: number): string => `${formatNumber(value)} ${spec.unit}`.trim()
@@ -67,13 +54,13 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
     fill: color['ink-3'],
     tickFormat: spec.y.log ? ',' : tickFormat,
   }
-  const overflows = bottom + below > frame.height + 1
+  const overflows = bottom + AXIS > frame.height + 1
   const top = overflows ? 22 : 0
   const svg = Plot.plot({
     width,
-    height: Math.floor(top + bottom + below),
+    height: Math.floor(top + bottom + AXIS),
     marginTop: top,
-    marginBottom: below,
+    marginBottom: AXIS,
     style: { fontFamily: theme.sans, fontSize: '13px' },
     x: scale,
     marks: [
@@ -88,7 +75,6 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   const room = pitch - strip - (pitch < 90 ? 4 : 14)
   const { radius, offsets } = swarms(values, room, width < 560 ? 6 : 8, smallestOf(spec.dots.length))
   const spots: Picture['spots'] = []
-  const middles: number[] = []
   let y = top
   spec.rows.forEach((row, i) => {
     if (row.group !== (spec.rows[i - 1]?.group ?? '')) {
@@ -96,7 +82,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
       svg.append(svgText(row.group, heading))
     }
     const hue = styleOf(theme, hueOf(spec, row)).color
-    const middle = (middles[i] = y + pitch - strip - room / 2 - 2)
+    const middle = y + pitch - strip - room / 2 - 2
     const own = offsets[i]!
     dotsAt.get(keyOf(row))?.forEach((dot, k) => spots.push({ dot, x: x(dot.y), y: middle + own[k]! }))
     const mean = means.get(keyOf(row))
@@ -107,7 +93,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
         Math.min(middle + reach + 12, y + pitch - strip / 2 - 1),
       ]
       svg.append(...interval([x(mean.low), x(mean.y), x(mean.high)], start, line, hue, mean.biased, theme))
-      if (i === 0 && strip > 10 && mean.margin && !(tie && side && first === 0)) {
+      if (i === 0 && strip > 10 && mean.margin) {
         const after = x(mean.high) + 180 < width
         const place = {
           x: after ? x(mean.high) + 10 : x(mean.low) - 10,
@@ -132,33 +118,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   const title = capitalise(spec.y.log ? spec.y.label : spec.title)
   const { text: shown, dy } = axisTitle(title, left, width)
   svg.append(svgText(shown, { x: 0, y: y + dy, fill: color.ink, 'font-size': 12, 'font-weight': 650 }))
-  if (!tie) return { svg, spots, radius, top, right: width }
-
-  const [a, b] = [middles[first]!, middles[last]!]
-  const edge = side > 0 ? to : from
-  const text = side
-    ? { x: side > 0 ? edge + 20 : edge - tieWidth + 10, y: (a + b) / 2 - 14 }
-    : { x: 0, y: y + AXIS + 14 }
-  const names = `${cut(spec.rows[first]!.name, 16)} and ${cut(spec.rows[last]!.name, 16)}`
-  if (side) {
-    const d = `M${edge - 8 * side} ${a}H${edge}V${b}h${-8 * side}M${edge} ${(a + b) / 2}h${8 * side}`
-    svg.append(
-      svgElement('rect', {
-        x: text.x - 8,
-        y: text.y - 20,
-        width: tieWidth - 14,
-        height: 72,
-        fill: color.panel,
-      }),
-      svgElement('path', { d, fill: 'none', stroke: color['ink-3'] }),
-    )
-  }
-  const headline = side ? 'No clear difference' : `No clear difference: ${names}`
-  svg.append(
-    svgText(headline, { ...text, fill: color.ink, 'font-size': side ? 15 : 13, 'font-weight': 650 }),
-    svgText(tie.text, { ...text, y: text.y + 20, fill: color['ink-2'] }),
-  )
-  return { svg, spots, radius, top, right: width, action: { x: text.x, y: text.y + 24 } }
+  return { svg, spots, radius, top, right: width }
 }
 
 /** Draws a mean with its interval, as a bar at the height `y` and as a band from `top` down to the bar. */

@@ -43,7 +43,7 @@ const bands = ({ names }: Scale): Plot.ScaleOptions => ({
 
 function scaleX({ kind, x: { names, log, extent } }: ChartSpec, inset: number): Plot.ScaleOptions {
   if (names) return { type: 'linear', domain: [-0.5, names.length - 0.5] }
-  if (kind === 'histogram') return { type: 'linear', inset }
+  if (kind === 'histogram') return { type: 'linear', inset, ...(extent && { domain: extent }) }
   const scale = { type: log ? 'log' : 'linear', inset } as const
   if (!extent) return scale
   const [lo, hi] = extent

@@ -6,12 +6,11 @@ import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
 import { histogram } from './distributions'
 import { axisTitle } from './rows'
-import { ticksOf } from './scales'
+import { scalesOf, ticksOf } from './scales'
 import { wrapped } from './svg'
 import { nextInChart } from '../keyboard'
 import { hueOf, specOf } from './spec'
 import type { ChartSpec } from './spec'
-import { tieOf } from './tie'
 
 const spread = (mean: number): SweepSpread => ({
   n: 1,
@@ -209,11 +208,23 @@ describe('the data of a chart', () => {
   })
 })
 
-it('a histogram of equal values has its dots at that value, and no bar beyond it', () => {
-  const { bins, dots: within } = histogram([0, 1].map((run) => ({ x: 0, y: 100, run, s: 0, f: 0 })))
-  expect(within.map(({ x }) => x)).toEqual([100, 100])
-  expect(bins[0]?.to).toBeCloseTo(100)
-})
+it.each([
+  [100, [0, 100], [100 - 100 / 24, 100]],
+  [0, [0, 24], [0, 1]],
+  [12, [0, 24], [11.5, 12.5]],
+])(
+  'a histogram of values that all equal %d has one narrow bar within its scale',
+  (y, [lo, hi], [from, to]) => {
+    const equal = [0, 1].map((run) => ({ x: 0, y, run, s: 0, f: 0 }))
+    const { bins, dots: within } = histogram(equal, [lo!, hi!])
+    expect(within.map(({ x }) => x)).toEqual([y, y])
+    expect(bins).toMatchObject([{ from: expect.closeTo(from!), to: expect.closeTo(to!), share: 100 }])
+    expect(scalesOf({ ...spec('histogram'), x: { label: '', extent: [lo!, hi!] } }, 0).x.domain).toEqual([
+      lo,
+      hi,
+    ])
+  },
+)
 
 it('ticks at uneven values are left out where they would touch', () => {
   const scale = { label: '', share: true, at: [0, 0.05, 0.1, 0.25, 0.5] }
@@ -278,15 +289,6 @@ describe('rows of dots', () => {
   it('include a point whose runs all failed to heal', () => {
     const never = { ...cells[0]!, biased: true, spread: { ...spread(0), n: 0, mean: null, unhealed: 5 } }
     expect(specOf({ ...given, cells: [never] }).rows).toMatchObject([{ value: '–', note: '5 did not heal' }])
-  })
-
-  it.each([
-    [-0.5, 2.5, { rows: [0, 1], text: 'Seed by seed, they are 1.00 ± 1.50 s apart.' }],
-    [0.5, 1.5, null],
-    [0, 0, null],
-  ])('a paired difference from %d to %d gives the tie %j', (ci95_low, ci95_high, tie) => {
-    const pair = { point_a: 0, point_b: 1, metric: 'healed_s', n: 9, mean: 1, ci95_low, ci95_high }
-    expect(tieOf(alone.rows, [pair], measure)).toEqual(tie)
   })
 })
 

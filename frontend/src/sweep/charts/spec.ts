@@ -3,7 +3,7 @@ import type { SweepDots } from '../../wire/messages.gen'
 import { formatMeasure, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise, count } from '../../util/format'
-import { fullNames, isShare, valueName } from '../dimensions'
+import { fullNames, isShare, numberAt, valueName } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import { isComposite } from '../fields'
 import { intervalOf, meanTexts } from '../intervals'
@@ -69,7 +69,7 @@ export interface Scale {
 }
 
 export interface ChartSpec {
-  kind: Exclude<ChartKind, 'table' | 'map'>
+  kind: Exclude<ChartKind, 'table' | 'map' | 'winners'>
   /** The title and the unit of the measure. */
   title: string
   unit: string
@@ -134,8 +134,9 @@ export function specOf(given: Given): ChartSpec {
   // The factor from values to the axis: 100 for percentages, 0.001 for kB.
   const unit = measure.unit === '%' ? 100 : 1 / size
   const outcome = name ? `${measure.title} (${name})` : measure.title
-  const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
-  const kind = view.chart === 'table' || view.chart === 'map' ? 'lines' : view.chart
+  const place = (cell: Cell): number => (x ? (x.numeric ? numberAt(x, cell.xi) : cell.xi) : 0)
+  const kind =
+    view.chart === 'table' || view.chart === 'map' || view.chart === 'winners' ? 'lines' : view.chart
   const spec: ChartSpec = {
     kind,
     title: measure.title,
@@ -161,9 +162,9 @@ export function specOf(given: Given): ChartSpec {
       spec.boxes = cells.flatMap((c) => boxOf(c, place(c), unit))
       break
     case 'histogram':
-      spec.x = { label: outcome }
+      spec.x = { label: outcome, extent: aroundOne(spec, measure) }
       spec.y = { label: 'share of runs (%)' }
-      Object.assign(spec, histogram(spec.dots))
+      Object.assign(spec, histogram(spec.dots, spec.x.extent))
       break
     case 'ecdf':
       spec.x = { label: outcome, log: hasLog && view.logX }
@@ -208,7 +209,7 @@ function alongX(x: Dimension | null, log: boolean): Scale {
   const along = x.along.length ? `, with ${x.along.join(', ')}` : ''
   const title = `${x.title}${x.unit ? ` (${x.unit})` : ''}${along}`
   if (!x.numeric) return { label: title, names: x.names }
-  const values = x.values.map(Number)
+  const values = x.values.map((_, at) => numberAt(x, at))
   return {
     label: title,
     log: log && values.every((v) => v > 0),

@@ -16,8 +16,6 @@ export interface Picture {
   /** The label of a selected dot stays within these edges, px. */
   top: number
   right: number
-  /** Where the button for more seeds belongs. */
-  action?: Point
 }
 
 export type Attributes = Record<string, string | number>

@@ -5,7 +5,6 @@ import { asProblem } from '../../wire/api'
 import type { Job, Problem, SweepPicture } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import { sweepsApi } from '../api'
-import type { Exportable } from '../charts/export'
 import { fullNames, valueName } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { SweepDocument } from '../document'
@@ -36,8 +35,6 @@ export class FailureMaps {
   network = $state.raw<SweepPicture | null | undefined>()
   /** Why the network could not be fetched. */
   problem = $state.raw<Problem | null>(null)
-  /** The map on the page, for the export. */
-  drawn = $state.raw<Exportable | null>(null)
   /** The roles that are fetched, by run. */
   private readonly rolesByRun = new SvelteMap<number, Roles>()
 

@@ -6,8 +6,6 @@
   import { asProblem } from '../../wire/api'
   import type * as Charts from '../charts/chart'
   import { readTheme } from '../../canvas/theme'
-  import { plural } from '../../util/format'
-  import { tieOf } from '../charts/tie'
   import { chartColors } from '../chartColors'
   import type { ChartSpec } from '../charts/spec'
   import { formatMeasure } from '../measures'
@@ -43,21 +41,24 @@
 
   const isTable = $derived(result.view?.chart === 'table')
   const { hues } = $derived(chartColors(result))
-  const isFinal = $derived(result.progress.state === 'final')
-  const tie = $derived(
-    isFinal ? tieOf(spec.rows, result.shownSummary?.differences ?? [], result.measure) : null,
-  )
 
   $effect(() => {
     if (!host || !charts || width < 80 || height < 80) return undefined
     const palette = { ...readTheme(host), hues }
-    const chart = charts.drawChart(spec, { width, height }, palette, tie)
+    const chart = charts.drawChart(spec, { width, height }, palette)
     host.prepend(...chart.layers)
     result.chart = { ...chart, theme: palette, words: () => ({ title, caption }) }
     return () => {
       chart.layers.forEach((layer) => layer.remove())
       result.chart = null
     }
+  })
+
+  // A long list of rows opens at the best choice.
+  const leader = $derived(spec.rows.length ? result.cell?.results[0]?.run : undefined)
+  $effect(() => {
+    const y = leader === undefined ? undefined : result.chart?.heightOf(leader)
+    if (y !== undefined && y > height - 40) host?.parentElement?.scrollTo({ top: y - height / 2 })
   })
 
   /** Returns the label of a run's dot: its seed, and its value with whether it is the worst or the median run. */
@@ -124,18 +125,6 @@
       >
         <span class="aloud" role="status">{spoken}</span>
       </div>
-      {#if result.chart?.action}
-        {const { x, y } = $derived(result.chart.action)}
-        <button
-          class="link"
-          style:left="{x}px"
-          style:top="{y}px"
-          disabled={!result.canStart}
-          onclick={() => void result.addSeeds()}
-        >
-          Run with {plural(result.moreSeeds, 'seed')} ({result.moreRuns})
-        </button>
-      {/if}
     </div>
   </div>
 {/if}
@@ -174,14 +163,5 @@
   }
   .hit {
     cursor: pointer;
-  }
-  .link {
-    position: absolute;
-    height: 24px;
-    font-weight: 600;
-    white-space: nowrap;
-  }
-  .link:enabled {
-    color: var(--focus);
   }
 </style>

@@ -3,7 +3,7 @@
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
   import { valueName } from '../dimensions'
-  import { CHARTS, fixedAxes, assignAxis, rolesOf } from '../results'
+  import { chartsOf, fixedAxes, assignAxis, rolesOf } from '../results'
   import type { Reference, View } from '../results'
   import type { Result } from '../result.svelte'
 
@@ -11,16 +11,16 @@
   const roles = $derived(rolesOf(view))
   const { maps } = $derived(result)
   const held = $derived.by(() => {
+    if (view.chart === 'winners') return []
     if (!maps.isShown) return fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1)
     // The small maps choose among the values of their axis, if they show them all.
     const hasAll = view.chart === 'map' && maps.network && !maps.leftOut
     return maps.held.filter((axis) => !hasAll || axis !== maps.compared)
   })
   const kinds = $derived(
-    CHARTS.filter(([kind]) => {
-      if (kind === 'map') return maps.axis !== null
-      return maps.isShown ? kind === 'table' : kind !== 'heat' || result.dims.length > 1
-    }),
+    chartsOf(result.dims, maps.axis !== null).filter(([kind]) =>
+      maps.isShown ? ['winners', 'map', 'table'].includes(kind) : kind !== 'heat' || result.dims.length > 1,
+    ),
   )
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')
   /** An axis may have a million values, and a menu with all of them would block the page. */
@@ -44,6 +44,7 @@
   function chart(kind: View['chart']): void {
     if (kind === 'map')
       return result.setView({ chart: kind, metric: result.metrics[0] ?? '', relative: undefined })
+    if (kind === 'winners') return result.setView({ chart: kind, relative: undefined })
     // A heat map needs a second axis. A distribution has no x axis, so the rows of dots become its series.
     const other = result.dims.find((d) => d.key !== view.x)?.key
     const distribution = kind === 'histogram' || kind === 'ecdf'
@@ -97,7 +98,7 @@
       (index) => result.hold(dim.key, Number(index)),
     )}
   {/each}
-  {#if !maps.isShown && (many || hasScales || references.length)}
+  {#if !maps.isShown && view.chart !== 'winners' && (many || hasScales || references.length)}
     <Popover label="Axes and scales" side="above" width={250} buttonClass="chip">
       {#snippet button()}Options<Icon name="chevron" small />{/snippet}
       <div class="stack">

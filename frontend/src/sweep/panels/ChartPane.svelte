@@ -1,20 +1,25 @@
 <!-- Shows a sweep's headline, its progress, and its chart with the chart's settings. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { plural, capitalise } from '../../util/format'
+  import { andList, plural, capitalise } from '../../util/format'
   import Popover from '../../ui/Popover.svelte'
   import { theme } from '../../util/theme.svelte'
+  import { answer, type Answer } from '../answer'
   import { rangeText } from '../automatic'
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
   import { colorsOf, valueName } from '../dimensions'
   import { answerOf, captionOf, mapFinding } from '../failures/words'
-  import { biasNote, caption, coverage, findingOf } from '../finding'
+  import { biasNote, caption, coverage, findingOf, provisional, verdictOf } from '../finding'
+  import { boundText } from '../goal/goal'
+  import type { Paint } from '../goal/paint.svelte'
+  import WinnerPane from '../goal/WinnerPane.svelte'
   import { splitAtNames } from '../headline'
+  import { notComparable } from '../incomparable'
   import { withoutBreaks } from '../measures'
   import { formula, unpaired } from '../relativeText'
   import type { Result } from '../result.svelte'
-  import { fixedAxes } from '../results'
+  import { fixedAxes, obstacleOf } from '../results'
   import { unmeasuredNote } from '../unmeasured'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
@@ -24,30 +29,38 @@
   import SweepStatus from './SweepStatus.svelte'
 
   /** `children` are further links beside the progress. */
-  let { result, children }: { result: Result; children: Snippet } = $props()
+  let { result, paint, children }: { result: Result; paint: Paint; children: Snippet } = $props()
   const { view, cells, dots, measure, shown, progress, job, relative } = $derived(result)
   const spec = $derived(view && specOf({ view, cells, dots, measure, ...shown }))
   const { maps } = $derived(result)
   const map = $derived(maps.isShown ? maps.map : null)
   const subject = $derived(maps.protocolName ?? result.protocol?.title ?? 'the protocol')
-  const finding = $derived(
-    map
-      ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
-      : findingOf({
-          cells,
-          measure,
-          ...shown,
-          compared: result.document?.compare ?? null,
-          progress,
-          held: view
-            ? fixedAxes(view, result.dims).flatMap(({ dim, at }) =>
-                dim.values.length > 1 ? valueName(dim, at) : [],
-              )
-            : [],
-          differences: result.summary?.differences ?? [],
-          relative,
-        }),
-  )
+  const { goal, decisions } = $derived(result)
+  const isWinnerMap = $derived(view?.chart === 'winners')
+  const finding = $derived.by(() => {
+    if (map) return mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
+    if (goal) return decisions.shown ? verdictOf(decisions.shown, progress) : withoutVerdict()
+    const held = view ? fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1) : []
+    const points = relative || progress.truncated ? [] : (result.shownSummary?.points ?? [])
+    return findingOf({
+      cells,
+      measure,
+      ...shown,
+      progress,
+      held: held.map(({ dim, at }) => valueName(dim, at)),
+      means: points.flatMap(({ metrics }) => metrics[measure.name]?.mean ?? []),
+      relative,
+    })
+  })
+
+  /** Stands in for the verdict while it loads, or if the engine has refused the goal. */
+  function withoutVerdict(): Answer {
+    const { problem } = decisions
+    if (problem && isWinnerMap) return answer('This goal has no answer')
+    const why = obstacleOf(cells, ...(goal?.choose.map((key) => result.dim(key)) ?? []))
+    const found = answer(why ? notComparable([measure], [why]) : capitalise(measure.title))
+    return provisional(found, progress) ?? found
+  }
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const base = $derived.by(() => {
     const scenario = result.document?.base
@@ -79,10 +92,19 @@
   const isEmpty = $derived(!result.shownSummary?.points.length)
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
+  const caveats = $derived.by(() => {
+    const noted = goal ? (decisions.shown?.cells.filter(({ notes }) => notes.length) ?? []) : []
+    if (!result.hasMap) return noted[0]?.notes.join(' ')
+    return noted.length && `The winner map has caveats for ${plural(noted.length, 'case')}.`
+  })
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
     [
       result.addressNote,
+      goal?.bounds.length &&
+        `The headline is about the goal, with ${andList(goal.bounds.map((bound) => boundText(bound, result.measureOf(bound.metric))))}.`,
+      caveats,
+      decisions.problem && `There is no verdict: ${decisions.problem.message}.`,
       relative && formula(relative),
       thinned,
       coverage(progress, drawn?.of ?? null),
@@ -94,6 +116,10 @@
       .join(' '),
   )
   const headline = $derived.by(() => {
+    if (goal && decisions.shown) {
+      const [names, colors] = [[...paint.colors.keys()], [...paint.colors.values()]]
+      return splitAtNames(finding.headline, names).map(({ text, at }) => ({ text, color: colors[at] }))
+    }
     const dim = result.dim('protocol')
     if (!dim || !result.document) return [{ text: finding.headline, color: undefined }]
     const colors = colorsOf(dim, result.document.base.protocol.name, theme.name)
@@ -131,10 +157,10 @@
 {/if}
 <SweepStatus
   {result}
-  needsSeeds={finding.open && !result.chart?.action}
+  needsSeeds={finding.open}
   hint={map
     ? 'Each node fails in turn. Click a node to watch its run.'
-    : hasDots
+    : hasDots && !isWinnerMap
       ? 'Each dot is one run. Click it to watch it.'
       : ''}
 >
@@ -144,7 +170,7 @@
       <div class="stack">
         <h2 class="heading">{job?.name || 'Untitled sweep'}</h2>
         {#if details && !map}<p data-testid="finding-details">{details}</p>{/if}
-        <p class="mute">{under}</p>
+        <p class="mute">{isWinnerMap ? base && `${capitalise(base)}.` : under}</p>
       </div>
     </Popover>
   {/if}
@@ -171,6 +197,9 @@
     </svg>
     <p class="lead">{whyEmpty()[1]}</p>
   </div>
+{:else if isWinnerMap}
+  {#if result.addressNote}<p class="help">{result.addressNote}</p>{/if}
+  <WinnerPane {result} {paint} title={finding.headline} />
 {:else if map}
   <p class="subline" data-testid="map-details">
     {withoutBreaks(details)}
@@ -244,6 +273,12 @@
     .tabular,
     .tabular > :global(.table) {
       flex: 1 0 auto;
+    }
+  }
+  /* The kinds of chart stay in a low window. */
+  @media (width >= 960px) and (height <= 720px) {
+    .panels {
+      min-height: 250px;
     }
   }
   @media (641px <= width <= 1320px) {

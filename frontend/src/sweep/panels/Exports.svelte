@@ -19,7 +19,7 @@
     ['rows.csv', 'All runs, CSV'],
     ['summary.csv', 'Means and quantiles, CSV'],
   ] as const
-  const shown = $derived(result.chart ?? result.maps.drawn)
+  const shown = $derived(result.chart ?? result.picture)
   const some = $derived((result.summary?.runs_done ?? 0) > 0)
 
   function save(blob: Blob, ending: string): void {

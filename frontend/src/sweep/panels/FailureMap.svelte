@@ -49,10 +49,10 @@
     const drawn = drawMap(network, roles, map, smallMaps, { width, height }, palette)
     host.prepend(...drawn.layers)
     picture = drawn
-    result.maps.drawn = { layers: drawn.layers, theme: palette, words: () => ({ title, caption }) }
+    result.picture = { layers: drawn.layers, theme: palette, words: () => ({ title, caption }) }
     return () => {
       drawn.layers.forEach((layer) => layer.remove())
-      result.maps.drawn = null
+      result.picture = null
     }
   })
   $effect(() => picture?.mark([picker.hovered?.node, selected?.node].filter((id) => id !== undefined)))

@@ -32,9 +32,11 @@
     align-items: baseline;
     gap: 6px;
     max-width: 100%;
+    white-space: nowrap;
   }
   .phrase > :global(.popover) {
     flex: 0 1 auto;
+    white-space: normal;
   }
   .phrase :global(.words) {
     display: inline-flex;

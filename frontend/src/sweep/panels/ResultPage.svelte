@@ -4,6 +4,9 @@
   import { sweepPage } from '../../state/sweepPage.svelte'
   import { draft } from '../draft.svelte'
   import type { Draft } from '../draft.svelte'
+  import CellExplanation from '../goal/CellExplanation.svelte'
+  import GoalSentence from '../goal/GoalSentence.svelte'
+  import { Paint } from '../goal/paint.svelte'
   import type { Result } from '../result.svelte'
   import ChartPane from './ChartPane.svelte'
   import ResultQuestion from './ResultQuestion.svelte'
@@ -14,10 +17,18 @@
     sweepPage.title = result.job?.name || 'Sweep'
   })
 
-  /** Opens a copy of the question, with its changes, in the full form or as JSON. */
+  const paint = new Paint(() => result.decisions.shown)
+  const isWinnerMap = $derived(result.view?.chart === 'winners')
+  /** The winner map needs the room, so the question of the sweep is folded away until the user asks for it. */
+  let isUnfolded = $state(false)
+  const showsQuestion = $derived(!isWinnerMap || isUnfolded || result.draft.isRevised)
+  const typical = (metric: string) => result.summary?.points[0]?.metrics[metric]?.mean
+
+  /** Opens a copy of the question, with its changes and the visitor's goal, in the full form or as JSON. */
   function edit(pane: Draft['unfolded']): void {
     if (!result.draft.document) return
-    draft.copyDocument(result.draft.document)
+    const goal = result.view?.goal
+    draft.copyDocument({ ...result.draft.document, ...(goal && { goal }) })
     draft.unfolded = pane
     sweepPage.open(null, 'form')
   }
@@ -35,15 +46,37 @@
     </div>
   </div>
 {:else}
-  <div class="result">
+  <div class={['result', isWinnerMap && !result.hasMap && 'single']}>
     <div class="zone answer scroll">
-      {#if result.document}<ResultQuestion {result} stored={result.document} />{/if}
-      <ChartPane {result}>
+      {#if result.document && result.view && showsQuestion}
+        <ResultQuestion {result} stored={result.document} />
+      {/if}
+      {#if isWinnerMap && result.goal}
+        <GoalSentence
+          goal={result.goal}
+          dims={result.dims}
+          measures={result.metrics.map((name) => result.measureOf(name))}
+          {typical}
+          onchange={(goal) => result.setGoal(goal)}
+        />
+      {/if}
+      <ChartPane {result} {paint}>
+        {#if isWinnerMap}
+          <button class="link" aria-expanded={showsQuestion} onclick={() => (isUnfolded = !isUnfolded)}>
+            Question
+          </button>
+        {/if}
         <button class="link" onclick={() => edit('form')}>All settings</button>
         <button class="link" onclick={() => edit('json')}>JSON</button>
       </ChartPane>
     </div>
-    <div class="run"><RunPane {result} /></div>
+    {#if !isWinnerMap}
+      <div class="run"><RunPane {result} /></div>
+    {:else if result.hasMap && result.decisions.shown && result.cell}
+      <section class="run cell-pane scroll" aria-label="Chosen cell">
+        <CellExplanation {result} decision={result.decisions.shown} cell={result.cell} {paint} />
+      </section>
+    {/if}
   </div>
 {/if}
 
@@ -70,6 +103,17 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     border-left: 1px solid var(--line);
   }
+  .single {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .answer > :global(.question + .sentence) {
+    margin-top: 12px;
+  }
+  .cell-pane {
+    display: flex;
+    flex-direction: column;
+    padding: 18px 24px 14px;
+  }
   @media (width < 960px) {
     .result {
       display: block;
@@ -85,7 +129,8 @@
     }
   }
   @media (max-width: 640px) {
-    .answer {
+    .answer,
+    .cell-pane {
       padding: 12px 16px;
     }
   }

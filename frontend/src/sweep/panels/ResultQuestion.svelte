@@ -1,6 +1,7 @@
 <!-- Shows the editable question of a sweep that has been started, and offers to run it with the changes. -->
 <script lang="ts">
   import type { SweepDocument } from '../document'
+  import { withMetric } from '../goal/goal'
   import type { Result } from '../result.svelte'
   import AutomaticNote from './AutomaticNote.svelte'
   import RunOffer from './RunOffer.svelte'
@@ -19,6 +20,8 @@
     // The map has no other metric.
     else if (result.view?.chart === 'map' && name !== result.metrics[0])
       result.setView({ metric: name, chart: 'lines' })
+    else if (result.view?.chart === 'winners' && result.goal)
+      result.setGoal(withMetric(result.goal, result.measureOf(name)))
     else result.setView({ metric: name })
   }
 

@@ -14,7 +14,7 @@
     result: Result
     /** How to use the chart. It is shown when there is nothing to report. */
     hint: string
-    /** More seeds may settle the answer, and the chart does not offer them. */
+    /** More seeds may settle the answer. */
     needsSeeds: boolean
     /** Further links at the end of the line. */
     children: Snippet
@@ -95,10 +95,10 @@
         <button
           class={needsSeeds ? 'solid' : 'link'}
           disabled={!result.canStart}
-          title="Run the question above with {plural(result.moreSeeds, 'seed')}"
+          title="Run the question with {plural(result.moreSeeds, 'seed')}"
           onclick={() => void result.addSeeds()}
         >
-          {needsSeeds ? `Run with ${plural(result.moreSeeds, 'seed')}` : 'Add seeds'} ({result.moreRuns})
+          Add seeds ({result.moreRuns})
         </button>
       {/if}
       {@render children()}

@@ -9,7 +9,7 @@ import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
 import { sumBy } from '../../util/lists'
 import { printedBy } from '../../util/pythonFixture'
-import type { Protocol, SweepSummary } from '../../wire/messages.gen'
+import type { Decision, Protocol, SweepSummary } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import type { Ranges } from '../automatic'
 import { canonicalJson } from '../compositeAxes'
@@ -385,11 +385,11 @@ const closeTo = (shown: number, value: number): boolean =>
   Math.abs(shown - value) <= 0.006 * Math.abs(value) + 1e-3
 
 /**
- * Asserts that a headline about healing agrees with the runs. `points` has each point's values, with null for a run
+ * Asserts that a verdict on healing agrees with the runs. `points` has each point's values, with null for a run
  * without a value.
  */
 function checkHealing(
-  headline: string,
+  { headline, cells: [cell] }: Decision,
   labels: readonly string[],
   points: readonly (number | null)[][],
 ): void {
@@ -397,15 +397,13 @@ function checkHealing(
     points[i]!.includes(null) ? [] : { label, times: points[i] as number[] },
   )
   const [best, ...others] = always.toSorted((a, b) => average(a.times) - average(b.times))
-  if (!best) return expect(headline).toBe('None healed in every run')
-  const ahead = others.every(({ times }) => clearlyPositive(times.map((t, seed) => t - best.times[seed]!)))
-  const [, winner, time] =
-    /^(?:Of the [^,]*, |Only )?(.*) (?:heals fastest|healed in every run), in ([\d.]+)/.exec(headline) ?? []
-  if (winner === undefined) {
-    expect(headline).toMatch(/[Nn]o clear difference|heal equally fast/)
-    return expect(headline).toContain(best.label)
-  }
-  expect([winner, ahead, closeTo(number(time), average(best.times))]).toEqual([best.label, true, true])
+  if (!best) return expect(cell!.verdict).toBe('nobody')
+  expect(cell!.contenders.map((k) => labels[k])).toContain(best.label)
+  if (cell!.verdict !== 'winner') return expect(headline).not.toContain('wins')
+  const ahead = others
+    .filter(({ label }) => label === labels[cell!.runner_up ?? -1])
+    .every(({ times }) => clearlyPositive(times.map((t, seed) => t - best.times[seed]!)))
+  expect([ahead, closeTo(cell!.results[0]!.mean.value!, average(best.times))]).toEqual([true, true])
 }
 
 /** Asserts that a headline about a trend agrees with the means of the runs, multiplied by `scale`. */
@@ -429,7 +427,7 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
   const cases = distinct(simulated, [600]).map(({ title, document }, i) => {
     return [title, LEVEL === 'complete' ? document : reduced(document), i] as const
   })
-  let results: { rows: Row[]; summary: SweepSummary }[] = []
+  let results: { rows: Row[]; summary: SweepSummary; decisions: Record<string, Decision> }[] = []
   beforeAll(() => {
     results = engine(
       'simulate',
@@ -438,7 +436,7 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
   }, 7_200_000)
 
   it.each(cases)('%s', (_, document, i) => {
-    const { rows, summary } = results[i]!
+    const { rows, summary, decisions } = results[i]!
     expect(rows.flatMap(({ error }) => error ?? [])).toEqual([])
     const axis = document.axes[0] as ListAxis
     const fields = fieldsToVary(document.base, schema, protocols)
@@ -463,7 +461,7 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
     const reaches = points.map((_values, k) => total(k, 'received') / total(k, 'subscribed') || 0)
     // A value that reaches clearly fewer subscribers cannot win, like a value that does not always heal.
     const ranked = points.map((values, k) => (reaches[k]! < 0.9 * Math.max(...reaches) ? [null] : values))
-    if (document.compare) checkHealing(headline, axis.labels!, ranked)
+    if (document.compare) checkHealing(decisions[metric]!, axis.labels!, ranked)
     else
       checkTrend(headline.replace(/, while the reach .*/, ''), metric === 'delivery_ratio' ? 100 : 1, points)
   })

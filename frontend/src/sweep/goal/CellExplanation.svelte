@@ -1,0 +1,140 @@
+<!-- Shows why a cell has its verdict, and offers to extend an axis and to watch the rivals. -->
+<script lang="ts">
+  import { opening } from '../../state/open.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { capitalise, plural } from '../../util/format'
+  import type { Decision, DecisionCell } from '../../wire/messages.gen'
+  import { formatNumber, pointsOf } from '../document'
+  import { asPercent, isShare } from '../dimensions'
+  import { withoutBreaks } from '../measures'
+  import type { Result } from '../result.svelte'
+  import { extended } from './extension'
+  import { openCell } from './openCell'
+  import { rivalsOf } from './rivals'
+  import RivalBars from './RivalBars.svelte'
+  import type { Paint } from './paint.svelte'
+
+  interface Props {
+    result: Result
+    decision: Decision
+    cell: DecisionCell
+    paint: Paint
+    svg?: SVGSVGElement | undefined
+  }
+  let { result, decision, cell, paint, svg = $bindable() }: Props = $props()
+  /** More rows are folded away. */
+  const MOST_ROWS = 6
+  let showsAll = $state(false)
+  const axes = $derived(result.document?.axes ?? [])
+  const best = $derived(cell.results.filter(({ is_variant }) => !is_variant).slice(0, MOST_ROWS))
+  const results = $derived(showsAll ? cell.results : best)
+  const rivals = $derived(rivalsOf(cell, decision, axes))
+  const labelOf = ({ choice }: { choice: number }): string => decision.choices[choice]!.label
+
+  function valueText(path: string, value: number): string {
+    return isShare(path) ? asPercent(value) : `${formatNumber(value)} ${result.dim(path)?.unit ?? ''}`.trim()
+  }
+</script>
+
+<div class="explanation" data-testid="cell-explanation">
+  <!-- The reason of the only cell is the page's headline. -->
+  {#if result.hasMap}
+    <header>
+      <p class="mute">{capitalise(cell.label)}</p>
+      <h2>{withoutBreaks(cell.reason)}</h2>
+    </header>
+  {/if}
+  <RivalBars
+    {decision}
+    {results}
+    named={(name) => result.measureOf(name)}
+    colors={paint.colors}
+    palette={paint.palette}
+    bind:svg
+  />
+  <p class="help">
+    Lines are 95 % intervals. {#if decision.goal.bounds.length}✓ met, ? unclear, ✕ missed.{/if}
+    {#if best.length < cell.results.length}
+      <button class="link" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+        {showsAll ? 'Show only the best' : `Show all ${cell.results.length} choices`}
+      </button>
+    {/if}
+  </p>
+  {#each cell.edges as edge, k (k)}
+    {const extension = $derived(extended(axes, edge, (path) => result.fields.find((f) => f.path === path)))}
+    <div class="edge">
+      <p>{edge.note}</p>
+      {#if extension && result.job && result.ended && !result.job.outdated && !result.draft.isRevised}
+        {const runs = $derived(
+          pointsOf(extension.axes) * (result.document?.repetitions ?? 0) - result.job.done,
+        )}
+        <button
+          class="link"
+          disabled={!result.canStart}
+          onclick={() => void result.startAgain(undefined, extension.axes)}
+        >
+          Also try {valueText(edge.path, extension.value)} ({plural(runs, 'more run')})
+        </button>
+      {/if}
+    </div>
+  {/each}
+  {#each cell.notes as note, k (k)}<p class="note">{note}</p>{/each}
+  {#if rivals[0]}
+    <footer>
+      <button class="outline" disabled={opening.busy} onclick={() => void openCell(result, decision, cell)}>
+        <Icon name="play" small />
+        <span class="ellipsis">
+          {rivals.length > 1
+            ? `Open ${rivals.length} rivals side by side`
+            : `Open ${labelOf(rivals[0])} in Play`}
+        </span>
+      </button>
+    </footer>
+  {/if}
+</div>
+
+<style>
+  .explanation {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+    overflow-wrap: anywhere;
+  }
+  header {
+    margin-bottom: 6px;
+  }
+  h2 {
+    margin-top: 2px;
+    font-size: var(--t3);
+    font-weight: 650;
+    line-height: 1.2;
+    letter-spacing: -0.02em;
+  }
+  .edge {
+    padding: 10px 14px;
+    border-radius: var(--r2);
+    background: var(--wrong-soft);
+    color: var(--wrong-ink);
+  }
+  .link {
+    min-height: 24px;
+    text-align: left;
+  }
+  .edge .link {
+    color: inherit;
+    font-weight: 600;
+  }
+  .note {
+    color: var(--ink-2);
+  }
+  footer {
+    margin-top: auto;
+    padding-top: 4px;
+  }
+  .outline {
+    width: 100%;
+    height: 40px;
+    background: var(--panel);
+  }
+</style>
