@@ -8,9 +8,8 @@ from pydantic import BaseModel, Field
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.warning_kinds import Form, RunWarning, WarningKind
-from engine.core.warning_text import in_web_ui
 from engine.interpreted.checked_port import ManyInFlight, MessageStorm
-from engine.scenario.field_titles import titles_in_warnings
+from engine.run.measure.warning_list import with_titles
 
 StopKind = Literal["message-storm", "code-error", "scenario-error"]
 _FORM_OF_PATH: dict[str, Form] = {"protocol.params": "protocol", "radio": "radio", "workload": "traffic"}
@@ -45,13 +44,12 @@ class Stop(Fixable):
 
 def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[WarningDetail]:
     """Return the warnings for a client. Without the run's protocol `spec`, parameters keep their names."""
-    parameter_titles = {p.name: p.title for p in spec.all_params()} if spec else {}
     return [
         WarningDetail(
             kind=warning.kind.value,
             subject=warning.subject,
             key=f"{warning.name}/{warning.case}",
-            text=_sentence(in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)),
+            text=with_titles(warning, spec),
             form=warning.advice.form,
             field=warning.advice.field or None,
         )

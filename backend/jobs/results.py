@@ -37,6 +37,7 @@ from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
 from engine.sweeps.stored_goal import read_goal
+from engine.sweeps.warnings import titled_text
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -194,7 +195,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         engine=row["engine"],
         digest=row["digest"],
         error=row["error"],
-        warnings=row["warnings"],
+        warnings=titled_text(row),
         worst_s=row["worst_s"],
         worst_why=row["worst_why"],
         automatic=json.loads(row["automatic"] or "{}"),

@@ -12,7 +12,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration, null_is_unhealed
-from engine.sweeps.problems import Problems
+from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.statistics import Pairs, distribution
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ class StoredRows:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
         from backend.jobs import parquet
 
-        names = list(dict.fromkeys(["point", "run", "error", "warnings", "warnings_by_kind", *metrics]))
+        names = list(dict.fromkeys(["point", "run", *COLUMNS, *metrics]))
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows: Iterable[tuple[Any, ...]] = (
             row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)

@@ -7,6 +7,7 @@ from pydantic import BaseModel, Field
 from backend.catalogue.networks import NetworkFacts
 from backend.catalogue.run_problems import WarningDetail
 from engine import ENGINE_VERSION
+from engine.documents.field_types import if_set
 from engine.run.measure.reach import Standing
 
 SweepDocument = Annotated[
@@ -165,6 +166,7 @@ class SweepWarning(BaseModel):
     runs: int
     points: int | None = Field(description="the number of points that these runs belong to; null: unknown")
     message: str = Field(description="names the runs and the points, and quotes the first run")
+    text: str | None = if_set("`message` with the titles of the forms; missing in sweeps before Ringcast 3.0")
 
 
 class SweepIncomparable(BaseModel):

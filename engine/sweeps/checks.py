@@ -8,6 +8,7 @@ from typing import Any
 from engine.core.declare import Role
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.core.warning_kinds import RunWarning
+from engine.documents.wording import plural
 from engine.networks.node_count import node_count
 from engine.registry import parameters, protocol
 from engine.run.batch import varied
@@ -189,12 +190,12 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
 
 
 def notice(foreseen: Iterable[RunWarning]) -> str:
-    """Return the line that names these warnings' kinds before a sweep starts, or "" if there are no warnings."""
-    kinds = ", ".join(first_of_each(foreseen))
-    return (
-        kinds
-        and f"note: expect warnings at the end ({kinds}); ringcast sweep --dry-run prints them at once\n"
+    """Return the line that announces these warnings before a sweep starts, or "" if there are no warnings."""
+    count = len(first_of_each(foreseen))
+    line = (
+        f"note: expect {plural(count, 'warning')} at the end, which ringcast sweep --dry-run prints at once\n"
     )
+    return line if count else ""
 
 
 def first_of_each(found: Iterable[RunWarning]) -> dict[str, RunWarning]:

@@ -30,6 +30,7 @@ def result_columns(sweep: Sweep) -> dict[str, RowType]:
         "connected_share": "double",
         "warnings": "string",
         "warnings_by_kind": "string",
+        "titled_warnings": "string",
         "automatic": "string",
     }
 

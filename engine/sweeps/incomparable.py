@@ -23,6 +23,7 @@ from engine.scenario.automatic_radio import radio_for, with_kind
 from engine.sweeps.automatic import TIMES, AutomaticTimes
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import is_removed
+from engine.sweeps.names import Names
 
 _SWITCHING = {"add-node", "leave", "restore-all", "storm"} | {
     c.name() for c in COMMANDS if c.outage and c.outage.of == "nodes"
@@ -95,8 +96,9 @@ def incomparable_warnings(sweep: Sweep, stored: Sequence[Mapping[str, Any]] = ()
     for (axis, reason), instead_of in by_cause.items():
         others = ", ".join(dict.fromkeys(filter(None, instead_of.values())))
         advice = f" Use {others} instead." if others else ""
+        title, _ = Names(sweep).field(axis)
         warnings.append(
-            f"The values of {axis} cannot be compared by {', '.join(instead_of)}, because {reason}.{advice}"
+            f"The values of “{title}” cannot be compared by {', '.join(instead_of)}, because {reason}.{advice}"
         )
     return warnings
 

@@ -11,7 +11,7 @@ from engine.sweeps.incomparable import incomparable_warnings
 from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.warnings import Affected, in_rows, merged
 
-COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
+COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind", "titled_warnings")
 """The columns from which `Problems` are counted."""
 _IN_SUMMARY = ("runs_failed", "first_error", "runs_warned", "first_warning")
 """The fields of `Problems` that summary.json has under the same name."""
@@ -57,9 +57,7 @@ class Problems:
     def as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
         """Return the fields of summary.json about the problems of `runs` finished runs. Only kinds need `sweep`."""
         warnings: list[dict[str, Any]] = [
-            {"kind": kind, "runs": x.runs, "points": x.points, "message": x.message(kind, sweep, runs)}
-            for kind, x in self.kinds.items()
-            if sweep is not None
+            {"kind": kind, **x.as_summary(sweep, runs)} for kind, x in self.kinds.items() if sweep is not None
         ]
         if self.runs_warned and not warnings:  # the rows name no kinds
             warnings = [

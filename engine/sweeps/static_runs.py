@@ -137,7 +137,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "automatic": automatic_values(
             scenario, automatic_parameters(scenario, spec, LinkSurvey(network, scenario.radio))
         ),
-        **as_columns(of_document(scenario, spec)),  # all other warnings concern a simulation
+        **as_columns(of_document(scenario, spec), spec),  # all other warnings concern a simulation
     }
 
 

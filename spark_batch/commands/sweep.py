@@ -92,7 +92,7 @@ def _report(sweep: Sweep, folder: Folder) -> int:
 def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
     """Print the notes on link selection, and the warnings that are known without simulating.
 
-    A real sweep prints its warnings at the end, with the runs that they affect, so it only names their kinds here.
+    A real sweep prints its warnings at the end, with the runs that they affect, so it only counts them here.
     """
     notes, of_runs = checks.at_start(sweep, dry_run=dry_run)
     foreseen = [*checks.of_documents(sweep), *of_runs]

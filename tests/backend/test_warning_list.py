@@ -231,16 +231,19 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
 
     sweep, out = swept(tmp_path / "id", document)
     sentences = " ".join(f"{text.removesuffix('.')}." for text in texts) or None
-    assert results.run(tmp_path, "id", 0).warnings == sentences
+    titled = " ".join(x["text"] for x in of_report) or None
+    assert results.run(tmp_path, "id", 0).warnings == titled
     stored, of_sweep = issued(ringcast.read_sweep, out.path)
     by_kind = json.loads(stored.rows["warnings_by_kind"].fillna("{}")[0])
     assert [(name.partition(".")[0], text) for name, text in by_kind.items()] == [(kind, sentences)] * bool(
         kind
     )
-    assert of_sweep == [f"1 of 1 runs has the warning {name}. Run 0: {sentences}" for name in by_kind]
+    assert of_sweep == [f"1 of 1 runs has a warning. Run 0: {sentences}" for _ in by_kind]
     _print_outcome(sweep, out)
     assert printed(capsys) == of_sweep
-    assert [x["message"] for x in json.loads(folders.read_summary(tmp_path, "id"))["warnings"]] == of_sweep
+    of_summary = json.loads(folders.read_summary(tmp_path, "id"))["warnings"]
+    assert [x["message"] for x in of_summary] == of_sweep
+    assert [x["text"] for x in of_summary] == [f"1 of 1 runs has a warning. Run 0: {titled}" for _ in by_kind]
 
 
 def test_a_session_and_its_report_read_the_same_current_warnings(server, monkeypatch):

@@ -3,6 +3,7 @@
 import pytest
 
 from engine.core.warning_kinds import WarningKind as Kind
+from engine.registry import protocol
 from engine.run.batch import play_one
 from engine.run.measure.books import books_of
 from engine.run.measure.metrics import METRICS
@@ -45,7 +46,10 @@ def test_a_run_has_the_same_warnings_whatever_is_measured(kind, case):
 
     row = play_one(document, {}, "interpreted", judged=False, metrics=[metric.name for metric in METRICS])
     unjudged = [x for x in found if x.kind not in OF_JUDGED_METRICS]
-    assert row["warnings_by_kind"] == as_columns(unjudged)["warnings_by_kind"]
+    assert (
+        row["warnings_by_kind"]
+        == as_columns(unjudged, protocol(document["protocol"]["name"]))["warnings_by_kind"]
+    )
 
     if "warmup_s" not in document:
         warmed_up = play(document | {"warmup_s": 1e-9}, trace="none")

@@ -345,7 +345,7 @@ def test_warnings_and_notes_point_at_the_line_of_the_caller(capsys):
         read_sweep_document(None, {"base": {"topology": "pair.csv", **late}})
     assert [warning.filename for warning in caught] == [__file__]
     assert capsys.readouterr().err == (
-        "note: expect warnings at the end (after-the-end); ringcast sweep --dry-run prints them at once\n"
+        "note: expect 1 warning at the end, which ringcast sweep --dry-run prints at once\n"
     )
     read_sweep_document(None, {"base": {"topology": nx.path_graph(3), **late, "duration_s": 60}})
     assert capsys.readouterr().err == ""

@@ -28,7 +28,9 @@ BASE: dict[str, Any] = {
         {"t": 25.0, "do": "publish", "node": "0", "channel": "news"},
     ],
 }
-ends_too_soon = pytest.mark.filterwarnings("ignore:.*the warning healing-(not-final|overlaps):UserWarning")
+ends_too_soon = pytest.mark.filterwarnings(
+    "ignore:.*(To measure that fault alone|s is not final, because):UserWarning"
+)
 """Some runs of BASE have their fault during the start-up, or end before their healing time is final."""
 rows_without_format = pytest.mark.filterwarnings("ignore:This sweep uses an old definition:UserWarning")
 """Rows that a test writes without a format count as rows of the first format."""

@@ -6,9 +6,11 @@ A warning must not depend on the judges or the trace, which most runs of sweeps 
 """
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
+from engine.core.declare import ProtocolSpec
 from engine.core.warning_kinds import RunWarning, WarningKind
+from engine.core.warning_text import in_web_ui
 from engine.run.measure.books import Books
 from engine.run.measure.healing_warnings import of_healing
 from engine.run.measure.radio_budget import RadioBudget
@@ -17,6 +19,7 @@ from engine.run.measure.traffic_gap import of_traffic_gap
 from engine.run.measure.window import Window
 from engine.run.state import RunState
 from engine.run.warnings.radio_features import suited_to_mac
+from engine.scenario.field_titles import titles_in_warnings
 
 
 def all_warnings(run: RunState, books: Books, window: Window) -> list[RunWarning]:
@@ -45,13 +48,25 @@ def current_warnings(
     return suited_to_mac(found, run.scenario.radio)
 
 
-def as_columns(warnings: Sequence[RunWarning]) -> dict[str, str | None]:
-    """Return the columns `warnings` and `warnings_by_kind` of a row. Both are None for a run without warnings."""
+def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
+    """Return a warning with the titles of the web UI's forms. Without the protocol `spec`, parameters keep their names."""
+    parameter_titles = {p.name: p.title for p in spec.all_params()} if spec else {}
+    text = in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)
+    return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))
+
+
+def as_columns(warnings: Sequence[RunWarning], spec: ProtocolSpec) -> dict[str, str | None]:
+    """Return the columns `warnings`, `warnings_by_kind` and `titled_warnings`, which are None without warnings."""
+
+    def by_kind(texts: Iterable[str]) -> str | None:
+        joined: dict[str, str] = {}
+        for warning, text in zip(warnings, texts, strict=True):
+            joined[warning.name] = f"{joined.get(warning.name, '')} {text}".lstrip()
+        return json.dumps(joined, ensure_ascii=False) if joined else None
+
     sentences = [f"{warning.text.removesuffix('.')}." for warning in warnings]
-    by_kind: dict[str, str] = {}
-    for warning, sentence in zip(warnings, sentences, strict=True):
-        by_kind[warning.name] = f"{by_kind.get(warning.name, '')} {sentence}".lstrip()
     return {
         "warnings": " ".join(sentences) or None,
-        "warnings_by_kind": json.dumps(by_kind, ensure_ascii=False) if by_kind else None,
+        "warnings_by_kind": by_kind(sentences),
+        "titled_warnings": by_kind(with_titles(warning, spec) for warning in warnings),
     }

@@ -2,7 +2,7 @@
 
 Columns that were only added need no entry, because readers fill a missing column with nulls. Format 1 has no column
 `engine`. Formats 1 and 2 have no `unfinished` and `kept`, formats 1 to 3 no `out_of_reach`, `overflows` and `warnings`,
-formats 1 to 5 no `warnings_by_kind`, and formats 1 to 6 no `connected_share`.
+formats 1 to 5 no `warnings_by_kind`, formats 1 to 6 no `connected_share`, and formats 1 to 8 no `titled_warnings`.
 """
 
 from dataclasses import dataclass, replace

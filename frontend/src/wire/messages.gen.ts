@@ -3394,6 +3394,8 @@ export interface SweepWarning {
   points: number | null;
   /** names the runs and the points, and quotes the first run */
   message: string;
+  /** `message` with the titles of the forms; missing in sweeps before Ringcast 3.0 */
+  text?: string | null;
 }
 
 /** Change to another branch. The run so far is kept as a branch. */

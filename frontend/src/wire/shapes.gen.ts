@@ -532,7 +532,7 @@ export const SHAPES = {
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 
-  SweepWarning: {"kind": {"any": ["string", "null"]}, "runs": "number", "points": {"any": ["number", "null"]}, "message": "string"},
+  SweepWarning: {"kind": {"any": ["string", "null"]}, "runs": "number", "points": {"any": ["number", "null"]}, "message": "string", "text": {"any": ["undefined", {"any": ["string", "null"]}]}},
 
   Switch: {"type": {"is": ["switch"]}, "ref": "number", "branch": "number"},
 

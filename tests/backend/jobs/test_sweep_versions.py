@@ -156,6 +156,7 @@ def test_results_in_an_old_format_can_be_exported_but_not_resumed(
         "connected_share",
         "warnings",
         "warnings_by_kind",
+        "titled_warnings",
         "automatic",
     )
     assert exported.to_pylist() == [dict.fromkeys(newer) | row for row in stored]

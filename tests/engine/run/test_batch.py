@@ -69,6 +69,7 @@ def test_disabling_the_judges_changes_only_the_legitimacy_columns(engine: str) -
         "worst_why",
         "warnings",
         "warnings_by_kind",
+        "titled_warnings",
     }
     # Only the judges can tell that the fault comes before the end of the start-up.
     assert (list(json.loads(judged["warnings_by_kind"])), unjudged["warnings"]) == (

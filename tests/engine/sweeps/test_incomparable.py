@@ -122,9 +122,9 @@ def test_only_the_points_with_an_obstacle_are_listed_and_each_reason_is_one_warn
         "protocol.name": [2, 3],
     }
     assert incomparable_warnings(sweep) == [
-        f"The values of {path} cannot be compared by bytes, most_bytes, because a frame counts once, however often a "
+        f"The values of “{title}” cannot be compared by bytes, most_bytes, because a frame counts once, however often a "
         "sleeping radio repeats it. Use air_time_s, most_air_time_s instead."
-        for path in ("radio.mac", "protocol.name")
+        for title in ("Medium access", "Protocol")
     ]
 
 

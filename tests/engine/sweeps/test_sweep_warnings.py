@@ -38,14 +38,13 @@ def said(sweep, chunk=1000):
 @pytest.mark.parametrize("chunk", [1, 3, 1000])
 def test_each_kind_is_said_once_however_the_runs_are_divided_into_chunks(chunk):
     cut, hellos = said(sweep_of(NEIGHBOURS, HELLOS), chunk)
-    paths = "(protocol.params.max_neighbours, protocol.params.hello_s)"
     assert cut.startswith(
-        f"12 of 18 runs have the warning neighbour-limit, at 6 of 9 points: {paths} = "
-        "(2, 0.5), (2, 1), (2, 2), (4, 0.5), (4, 1) and 1 more. Run 0: max_neighbours = 2 cuts"
+        "12 of 18 runs have a warning, at 6 of 9 points (most neighbours 2, hello period 0.5 s; most neighbours 2, "
+        "hello period 1 s; most neighbours 2, hello period 2 s; and 3 more). Run 0: max_neighbours = 2 cuts"
     )
     assert hellos.startswith(
-        f"6 of 18 runs have the warning protocol-check.neighbourhood, at 3 of 9 points: {paths} = "
-        "(2, 2), (4, 2), (8, 2). Run 4: hello_timeout_s"
+        "6 of 18 runs have a warning, at 3 of 9 points (most neighbours 2, hello period 2 s; most neighbours 4, "
+        "hello period 2 s; most neighbours 8, hello period 2 s). Run 4: hello_timeout_s"
     )
     assert "cuts" not in hellos
 
@@ -53,7 +52,7 @@ def test_each_kind_is_said_once_however_the_runs_are_divided_into_chunks(chunk):
 @pytest.mark.slow
 def test_rows_of_the_method_routes_have_the_warnings_about_their_document():
     (warning,) = said(sweep_of({"path": "topology.n", "values": [4, 5]}, base=LATE, method="routes"))
-    assert warning.startswith("4 of 4 runs have the warning after-the-end, at every point. Run 0: events[1]")
+    assert warning.startswith("4 of 4 runs have a warning, at every point. Run 0: events[1]")
 
 
 def test_rows_and_summaries_without_kinds_keep_their_warning():
@@ -76,7 +75,7 @@ def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tm
     assert capsys.readouterr().err.startswith(f"warning: {late[:-1]}\nwarning: {hellos[:-1]}\n")
     with pytest.raises(ScenarioError, match="--out"):
         sweep_command.run(Namespace(file=str(path), dry_run=False, out=None))
-    assert capsys.readouterr().err.startswith("note: expect warnings at the end (after-the-end);")
+    assert capsys.readouterr().err.startswith("note: expect 2 warnings at the end,")
 
 
 @pytest.mark.parametrize(("dry_run", "expected"), [(False, []), (True, [4, 5])])

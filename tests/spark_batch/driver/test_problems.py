@@ -69,10 +69,7 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
     assert said[1] == said[0]
     assert failed.startswith("2 of 6 runs failed")
     assert failed.endswith(f"Run 4: {error}")
-    assert (
-        warned
-        == f"2 of 6 runs have the warning out-of-reach, at 1 of 3 points: topology = cut. Run 2: {warning}"
-    )
+    assert warned == f"2 of 6 runs have a warning, at 1 of 3 points (cut). Run 2: {warning}"
 
     monkeypatch.setattr("spark_batch.spark.session.connect", lambda *_: session)
     monkeypatch.setattr(type(session), "stop", lambda *_, **__: None)
@@ -85,7 +82,9 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
 
     summary = json.loads(folders.read_summary(tmp_path, "id"))
     assert (summary["runs_warned"], summary["first_warning"]) == (2, f"Run 2: {warning}")
-    assert summary["warnings"] == [{"kind": "out-of-reach", "runs": 2, "points": 1, "message": warned}]
+    assert summary["warnings"] == [
+        {"kind": "out-of-reach", "runs": 2, "points": 1, "message": warned, "text": warned}
+    ]
     run = results.run(tmp_path, "id", 2)
     assert (run.warnings, run.metrics["out_of_reach"], run.reach) == (warning, 2, 1 / 3)
     assert [point["reach"] for point in summary["points"]] == [1, 1 / 3, None]
@@ -105,7 +104,7 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
 def test_a_sweep_without_metrics_says_a_warning_about_its_document_once(session):
     events = [event for event in BASE["events"] if event["do"] != "fail-node"]
     late = BASE | {"topology": NETWORKS["whole"], "duration_s": 5, "events": events}
-    with pytest.warns(UserWarning, match="^2 of 2 runs have the warning after-the-end") as caught:
+    with pytest.warns(UserWarning, match="^2 of 2 runs have a warning.*after the end") as caught:
         ringcast.sweep(
             SWEEP.plain | {"base": late, "axes": [], "compare": None, "metrics": []}, spark=session.spark
         )

@@ -105,8 +105,8 @@
     </div>
   </div>
 {/if}
-{#each warnings as { kind, message } (kind)}
-  <p class="note warned" data-testid="sweep-warnings">{message}</p>
+{#each warnings as { kind, text, message } (kind)}
+  <p class="note warned" data-testid="sweep-warnings">{text ?? message}</p>
 {/each}
 {#if result.offline}
   <p class="note" role="status" data-testid="sweep-away">
