@@ -166,7 +166,7 @@ def corrected(folder: Folder, rows: Iterable[dict[str, Any]]) -> Iterable[dict[s
 
 def has_old_summary(folder: Folder) -> bool:
     """Whether the folder's summary.json lacks something that `current_summary` adds."""
-    return folder.format.lacks_metric_standings  # a format that lacks anything else lacks them too
+    return folder.format.lacks_named_warnings  # a format that lacks anything else lacks them too
 
 
 def _can_read_rows() -> bool:
@@ -236,6 +236,20 @@ def _with_total_energy(folder: Folder, summary: dict[str, Any]) -> dict[str, Any
     return summary
 
 
+def _with_named_warnings(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
+    """Return a summary of the folder whose warnings are worded again from its rows, if exactly these can be read."""
+    runs = summary.get("runs_done", 0)
+    with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged file
+        if summary.get("reach_warning") and (warning := _reach(folder.path, runs)[0]):
+            summary = summary | {"reach_warning": warning}
+        if any(x["kind"] for x in summary.get("warnings", ())) and _can_read_rows():
+            by_point = [(len(x["run"]), Problems.of_rows(x)) for _, x in stored_rows(folder).by_point(())]
+            if sum(count for count, _ in by_point) == runs:
+                problems = sum((found for _, found in by_point), Problems())
+                return summary | {"warnings": problems.as_summary(folder.sweep(), runs)["warnings"]}
+    return summary
+
+
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
     """Yield the statistics of every parameter combination of a sweep that another engine version left unfinished."""
     return _planned_rows(folder).points()
@@ -269,6 +283,8 @@ def _with_statistics(folder: Folder) -> dict[str, Any] | None:
         for point in summary["points"]:
             for metric, statistics in point["metrics"].items():
                 statistics.update(_corrections(folder.path).of(point["point"], metric))
+    if stored.lacks_named_warnings and folder.local:
+        summary = _with_named_warnings(folder, summary)
     if stored.lacks_reach and folder.local:
         summary = _with_reach(folder, summary)
     if stored.lacks_total_energy and folder.local:

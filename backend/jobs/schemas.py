@@ -166,7 +166,7 @@ class SweepWarning(BaseModel):
     runs: int
     points: int | None = Field(description="the number of points that these runs belong to; null: unknown")
     message: str = Field(description="names the runs and the points, and quotes the first run")
-    text: str | None = if_set("`message` with the titles of the forms; missing in sweeps before Ringcast 3.0")
+    text: str | None = if_set("`message` with the titles of the forms; may be missing in an old sweep")
 
 
 class SweepIncomparable(BaseModel):

@@ -29,7 +29,8 @@ def print_verdicts(folder: Folder, goal: SweepGoal) -> None:
         sys.stderr.write(f"warning: the goal has no answer: {error}\n")
         return
     width = max(len(cell.label) for cell in answer.cells)
-    lines = [f"{answer.headline}.", *(_line(answer, cell, width) for cell in answer.cells), *answer.notes]
+    edges = dict.fromkeys(edge.note for cell in answer.cells for edge in cell.edges)
+    lines = [f"{answer.headline}.", *(_line(answer, x, width) for x in answer.cells), *answer.notes, *edges]
     sys.stdout.writelines(f"{line}\n" for line in lines)
 
 
@@ -38,5 +39,5 @@ def _line(answer: Decision, cell: DecisionCell, width: int) -> str:
     best = [answer.choices[k] for k in cell.contenders if cell.verdict in ("winner", "tie")]
     settings = "; ".join(choice.label for choice in best if choice.label != choice.name)
     reason = f"{cell.reason} ({settings})." if settings else f"{cell.reason}."
-    words = " ".join([reason, *cell.notes, *(edge.note for edge in cell.edges)])
+    words = " ".join([reason, *cell.notes])
     return f"  {cell.label:<{width}}{'  ' * bool(width)}{cell.verdict:<6}  {words}"

@@ -1,11 +1,14 @@
 """Finds the settings of which the best choice has the lowest or highest value tried, so that a better value may exist."""
 
 from collections import defaultdict
-from typing import Literal
+from typing import Any, Literal, TypeAlias
 
+from engine.documents.wording import enumerated
 from engine.sweeps.decision.answer import DecisionEdge
 from engine.sweeps.decision.layout import Layout
-from engine.sweeps.names import in_sentence, is_number
+from engine.sweeps.names import is_number
+
+End: TypeAlias = Literal["lowest", "highest"]
 
 
 class Edges:
@@ -20,22 +23,21 @@ class Edges:
                     self._tried[choice.protocol, path].add(value)
 
     def of(self, choice: int) -> list[DecisionEdge]:
-        """Return at most one edge for each axis. Of several numbers inside one value, the first stands for all."""
-        layout, protocol = self._layout, self._layout.described[choice].protocol
-        found = []
-        for of_axis in layout.settings(choice):
-            varied = [
-                x for x, value in of_axis.items() if is_number(value) and len(self._tried[protocol, x]) > 1
-            ]
-            for path in varied[:1]:
-                value, tried = of_axis[path], self._tried[protocol, path]
-                if value == max(tried) or value == min(tried) > 0:  # hardly any setting can be negative
-                    end: Literal["lowest", "highest"] = "highest" if value == max(tried) else "lowest"
-                    title, unit = layout.names.field(path)
-                    amount = f"{layout.names.value(path, value)} {unit}".rstrip()
-                    note = (
-                        f"The {end} value of “{in_sentence(title)}” that was tried, {amount}, was best, "
-                        f"so a {'higher' if end == 'highest' else 'lower'} value may be better still."
-                    )
-                    found.append(DecisionEdge(path=path, end=end, note=note))
+        """Return at most one edge for each axis and end. One value of an axis may set several numbers, such as timers."""
+        protocol, found = self._layout.described[choice].protocol, []
+        for of_axis in self._layout.settings(choice):
+            at_end = defaultdict[End, dict[str, Any]](dict)
+            for path, value in of_axis.items():
+                if is_number(value) and len(tried := self._tried[protocol, path]) > 1:
+                    if value == max(tried):
+                        at_end["highest"][path] = value
+                    elif value == min(tried) != 0:  # hardly any setting can go below 0
+                        at_end["lowest"][path] = value
+            found += [self._edge(end, values) for end, values in at_end.items()]
         return found
+
+    def _edge(self, end: End, values: dict[str, Any]) -> DecisionEdge:
+        settings = enumerated(self._layout.names.setting(path, value) for path, value in values.items())
+        beyond = "higher" if end == "highest" else "lower"
+        note = f"The {end} values tried were best ({settings}), so {beyond} values may be better still."
+        return DecisionEdge(path=next(iter(values)), end=end, note=note)

@@ -20,6 +20,7 @@ class Format:
     lacks_reach: bool = False
     lacks_total_energy: bool = False
     lacks_metric_standings: bool = False  # its list of incomparable points is also missing or incomplete
+    lacks_named_warnings: bool = False  # its warnings name points by their paths
 
     # How the rows are read and exported.
     has_removed_metrics: bool = False  # see `removed_metrics`
@@ -50,6 +51,7 @@ CURRENT = Format()
 # Each format is described by its differences from the next format.
 _8 = replace(
     CURRENT,
+    lacks_named_warnings=True,
     counts_from_last_command=True,
     ends_load_with_run=True,
     has_removed_metrics=True,

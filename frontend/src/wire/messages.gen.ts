@@ -3394,7 +3394,7 @@ export interface SweepWarning {
   points: number | null;
   /** names the runs and the points, and quotes the first run */
   message: string;
-  /** `message` with the titles of the forms; missing in sweeps before Ringcast 3.0 */
+  /** `message` with the titles of the forms; may be missing in an old sweep */
   text?: string | null;
 }
 

@@ -75,7 +75,7 @@ def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tm
     assert capsys.readouterr().err.startswith(f"warning: {late[:-1]}\nwarning: {hellos[:-1]}\n")
     with pytest.raises(ScenarioError, match="--out"):
         sweep_command.run(Namespace(file=str(path), dry_run=False, out=None))
-    assert capsys.readouterr().err.startswith("note: expect 2 warnings at the end,")
+    assert capsys.readouterr().err.startswith("note: expect 1 warning at the end,")
 
 
 @pytest.mark.parametrize(("dry_run", "expected"), [(False, []), (True, [4, 5])])

@@ -92,7 +92,7 @@ def test_format_8_opens_as_it_was_written_and_without_a_warning(tmp_path):
     folder = finished(tmp_path / "8", 8, "2.7.0")
     assert folder.format_warning() is None
     assert folder.sweep().metrics == METRICS
-    assert folders.read_summary(tmp_path, "8") == folder.read("summary.json")
+    assert json.loads(folders.read_summary(tmp_path, "8")).items() >= folder.read_summary().items()
     (tmp_path / "8.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "8", "parquet")))
     for name in ("8", "8.parquet"):
         assert read_sweep(tmp_path / name).metrics == list(METRICS)  # a warning would fail the test
