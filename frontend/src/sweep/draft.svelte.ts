@@ -342,11 +342,11 @@ export class Draft {
     delete this.errors[path]
   }
 
-  /** Adds a goal: the best value of the first metric, among the choices that deliver enough. */
+  /** Adds a goal: the best value of the chosen metric or else the fewest bytes, among the choices that deliver enough. */
   addGoal(): void {
     const delivers = this.protocol?.services.includes('publish') ?? false
     // The best delivery ratio would make the bound on delivery pointless.
-    const metric = this.measured.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
+    const metric = this.metrics.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
     this.setGoal(firstGoal(this.axes, this.compare, measureOf(metric, this.protocol), delivers))
   }
 
