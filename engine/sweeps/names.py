@@ -84,8 +84,8 @@ class Names:
             return f"{metric.title} (percentile {member[1:]})" if member else metric.title
         for spec in self.specs.values():
             for own_name, own in spec.own_metrics:
-                if own.column(own_name) == name and own.title:
-                    return str(own.title)
+                if own.column(own_name) == name and own.label:
+                    return own.label
             if metric.family == "layer":
                 member = next((x.title.lower() for x in spec.layers if x.name == member), member)
         if metric.family in ("senders", "nodes"):
