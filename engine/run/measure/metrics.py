@@ -193,10 +193,6 @@ class Metric(NamedTuple):
     """
     says: str = ""
     """A sentence about one run, in which `{}` stands for the value. By default the value follows the title."""
-    what_is_sent: str = ""
-    """The object in "sends the fewest …", if that phrase suits the metric. `{}` stands for the member."""
-    after_unit: str = ""
-    """The words after a value whose unit replaces a part of the title, as in "12 kB sent". By default the title."""
     obstacles: tuple[tuple[Obstacle, str | None], ...] = ()
     """When rivals are not comparable by the metric, each with the metric to use instead. The first that applies counts."""
     barred_by: tuple[Bar, ...] = ("reach", "postponement")
@@ -244,8 +240,6 @@ class Metric(NamedTuple):
             "of_delivered",
             "says",
             "covers",
-            "what_is_sent",
-            "after_unit",
             "barred_by",
         )
         return {name: getattr(self, name) for name in shown} | {"is_ratio": self.ratio is not None}
@@ -490,11 +484,11 @@ METRICS = (
     Metric(
         "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
         help="By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop, and a train once.",
-        of_delivered=True, what_is_sent="bytes", after_unit="sent", obstacles=_OF_BYTES,
+        of_delivered=True, obstacles=_OF_BYTES,
     ),
     Metric(
         "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
-        help="By all nodes.", of_delivered=True, after_unit="sent for {}", obstacles=_OF_BYTES,
+        help="By all nodes.", of_delivered=True, obstacles=_OF_BYTES,
     ),
     Metric(
         "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",
@@ -520,7 +514,7 @@ METRICS = (
     Metric(
         "most_bytes", "bytes sent by the busiest node", "Cost", "less", lambda r: max(r.radio_use.bytes),
         unit="B", help="The most that one node has sent.", moment="most bytes", of_delivered=True,
-        after_unit="sent by the busiest node", obstacles=(*_OF_AIR_TIME, (TRAINS, "most_air_time_s")),
+        obstacles=(*_OF_AIR_TIME, (TRAINS, "most_air_time_s")),
     ),
     Metric(
         "most_air_time_s", "air time of the busiest node", "Cost", "less",
@@ -692,7 +686,6 @@ METRICS = (
     ),
     Metric(
         "sent", "transmissions of {}", "Messages", "less", lambda r: r.window.transmissions, family="message",
-        what_is_sent="{} frames",
         obstacles=_OF_MESSAGES,
     ),
     Metric(

@@ -22,7 +22,7 @@ class Removed(NamedTuple):
 _REMOVED = (
     Removed(
         Metric(
-            "messages", "messages", "Cost", "less", of_delivered=True, what_is_sent="messages",
+            "messages", "messages", "Cost", "less", of_delivered=True,
             help="All messages that the protocol handed to the radio. A multi-hop message counts once.",
         ),
         "all_transmissions", of_routes="transmissions",

@@ -97,13 +97,14 @@ it.each([
   expect(page(sweeps[name]!, metric)).toMatchObject({ verdict: 'winner', names: ['Honest'] }),
 )
 
-it('names an honest winner without a caveat', () => {
-  // The second value of this sweep is built-in flooding, whose frames are shorter.
+it('gives honest values no caveat', () => {
+  // The second value of this sweep is built-in flooding, whose frames are shorter by less than the margin of a tie.
   expect(page(control!, 'bytes')).toEqual({
-    verdict: 'winner',
-    names: ['Impostor'],
+    verdict: 'tie',
+    names: ['Impostor', 'Honest'],
     notes: '',
     starred: [false, false],
   })
+  expect(page(sweeps['late']!, 'delay_s')).toMatchObject({ verdict: 'winner', notes: '' })
   expect(control!.summary.reach_warning).toBeNull()
 })

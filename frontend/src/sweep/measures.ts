@@ -29,10 +29,6 @@ export interface Measure {
   is_ratio?: boolean
   /** The values are B/A − 1 for a reference A, so they may be negative or above 100 %. */
   is_relative?: boolean
-  /** The object in "sends the fewest …", if that phrase suits the metric. */
-  what_is_sent?: string
-  /** The words after a value whose unit replaces a part of the title, as in "12 kB sent". */
-  after_unit?: string
 }
 
 type Declared = Omit<Measure, 'name'> & { family: string }
@@ -82,18 +78,14 @@ export function measureOf(
   if (!members && member)
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
-  const filled = (template = ''): string =>
-    template.replace('{}', () => memberTitle(members, member || name, protocol))
   // Of the bytes by traffic, only those of publications depend on who is reached.
   const of_delivered = rest.of_delivered && member !== 'upkeep'
   return {
     ...rest,
     name,
     of_delivered,
-    title: own?.title || filled(title),
+    title: own?.title || title.replace('{}', () => memberTitle(members, member || name, protocol)),
     unit: own?.unit ?? rest.unit,
-    what_is_sent: filled(rest.what_is_sent),
-    after_unit: filled(rest.after_unit),
   }
 }
 

@@ -13,8 +13,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "The delivery ratio was {}.",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reachability"
     ],
@@ -31,8 +29,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [],
     "is_ratio": true
   },
@@ -47,8 +43,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -65,8 +59,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "The average delivery took {}.",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -83,8 +75,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -101,8 +91,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -119,8 +107,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -137,8 +123,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -155,8 +139,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -173,8 +155,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -192,8 +172,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -211,8 +189,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -229,8 +205,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -248,8 +222,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -267,8 +239,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -286,8 +256,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -305,8 +273,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -324,8 +290,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "state",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -343,8 +307,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "bytes",
-    "after_unit": "sent",
     "barred_by": [
       "reach",
       "postponement"
@@ -362,8 +324,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "sent for {}",
     "barred_by": [
       "reach",
       "postponement"
@@ -381,8 +341,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -400,8 +358,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -419,8 +375,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -438,8 +392,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -457,8 +409,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "sent by the busiest node",
     "barred_by": [
       "reach",
       "postponement"
@@ -476,8 +426,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -495,8 +443,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -514,8 +460,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "The busiest node sent for {} of the time.",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -533,8 +477,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -552,8 +494,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "The busiest node's channel was in use for {} of the time.",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -571,8 +511,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -590,8 +528,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "The busiest node's radio was on for {} of the time.",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -609,8 +545,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "The first battery would be empty after {}.",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -628,8 +562,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -647,8 +579,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -665,8 +595,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -683,8 +611,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -701,8 +627,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "reachability"
@@ -720,8 +644,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -738,8 +660,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -756,8 +676,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -774,8 +692,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "reachability"
@@ -793,8 +709,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "reachability"
@@ -812,8 +726,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [],
     "is_ratio": false
   },
@@ -828,8 +740,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [],
     "is_ratio": false
   },
@@ -844,8 +754,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -862,8 +770,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -880,8 +786,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -899,8 +803,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -917,8 +819,6 @@ export const METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "publications",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach"
     ],
@@ -935,8 +835,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -954,8 +852,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -973,8 +869,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "Healing took {}.",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "connectivity"
@@ -992,8 +886,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "reachability",
@@ -1012,8 +904,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "connectivity"
@@ -1031,8 +921,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "connectivity"
@@ -1050,8 +938,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "connectivity"
@@ -1069,8 +955,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "state",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "connectivity"
@@ -1088,8 +972,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "{} frames",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -1107,8 +989,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "state",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -1126,8 +1006,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -1145,8 +1023,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -1164,8 +1040,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -1183,8 +1057,6 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"

@@ -13,8 +13,6 @@ export const REMOVED_METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "messages",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -34,8 +32,6 @@ export const REMOVED_METRICS = {
     "of_delivered": true,
     "says": "",
     "covers": "time",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "postponement"
@@ -55,8 +51,6 @@ export const REMOVED_METRICS = {
     "of_delivered": false,
     "says": "The delivery ratio while healing was {}.",
     "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
     "barred_by": [
       "reach",
       "reachability",
