@@ -42,6 +42,9 @@ class Played(NamedTuple):
     events: int = 0
 
 
+NO_STEPS = Played()
+
+
 class Stretch(NamedTuple):
     """Consecutive samples that an engine has taken itself, and that have all found the same `wrong` variables by layer."""
 

@@ -39,7 +39,7 @@ from engine.core.medium.meter import (
 )
 from engine.core.medium.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
-from engine.core.steps import DUE, Played, Step
+from engine.core.steps import DUE, NO_STEPS, Played, Step
 from engine.core.trace import CHUNK, COMMAND, DEAD_LINK, DEAD_NODE, FILTERED
 from engine.core.underlay import access_slot, access_works, uses_etx
 from engine.interpreted.checked_port import CheckedPort
@@ -62,7 +62,7 @@ class Simulator(SimulatorState):
     nodes are routers. `columns` gives the nodes' fields if the run does not start from the state at power-on.
     """
 
-    played = Played()
+    played = NO_STEPS
 
     def __init__(
         self,
@@ -292,7 +292,7 @@ class Simulator(SimulatorState):
 
         This engine takes no step ahead, because the log of deliveries must read its trace before each publication.
         """
-        self.played = Played()
+        self.played = NO_STEPS
         for step in steps:
             if step.action < DUE:
                 return self.run(step.t, budget)
