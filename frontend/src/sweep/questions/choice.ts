@@ -18,12 +18,15 @@ export const CHOICE_QUESTION = 'Which protocol should I use?'
 /** The paper's protocol, its tree and its baseline. */
 const RIVALS = ['psvr', 'shen', 'flooding']
 const TIMERS_NOTE = 'Each protocol keeps its own timers, and other timers may change the answer.'
-/** These multiply the automatic rate of publications, so that they also suit slow radios. */
-const FACTORS = { rate: [1, 4, 16], flaps: [0, 1, 10] }
+/**
+ * These multiply the automatic rate of publications, so that they also suit slow radios. The flaps are those of each link,
+ * and keep about 1 % and 5 % of the links down on a fast radio.
+ */
+const FACTORS = { rate: [1, 4, 16], flaps: [0, 0.02, 0.1] }
 const OWN_RATE_FACTORS = [0.25, 1, 4]
 
-const multiples = (x: number, factors: readonly number[]): number[] =>
-  factors.map((factor) => Number((factor * x).toPrecision(3)))
+const multiples = (x: number, factors: readonly number[], digits = 3): number[] =>
+  factors.map((factor) => Number((factor * x).toPrecision(digits)))
 
 /** Returns the question, or null if the run's protocol delivers nothing, or has no rival that can carry its traffic. */
 export function choiceQuestion(situation: Situation): Question | null {
@@ -52,7 +55,10 @@ export function choiceQuestion(situation: Situation): Question | null {
         path: 'workload.rate_per_s',
         values: ownRate > 0 ? multiples(ownRate, OWN_RATE_FACTORS) : multiples(automaticRate, FACTORS.rate),
       },
-      { path: conditionPath(base, FLAPS), values: multiples(automaticRate, FACTORS.flaps) },
+      {
+        path: conditionPath(base, FLAPS),
+        values: multiples(automaticRate * setting.extent.links, FACTORS.flaps, 1),
+      },
     ],
     repetitions: MAP_SEEDS,
     first_seed: 1,
