@@ -39,6 +39,7 @@ NAMED = {
     "cols": ("Columns", ""),
     "t": ("Time", "s"),
     "warmup_s": ("Warm-up", "s"),
+    "rate_per_s": ("Rate per publisher", "/s"),
     "zipf": ("Zipf exponent", ""),
 }
 """The titles and units of names that are not words."""

@@ -78,4 +78,5 @@ class SweepGoal(Part):
 
 def load_goal(data: bytes | str | Mapping[str, Any]) -> SweepGoal:
     """Load a goal that is given apart from a sweep document. Raises: ScenarioError"""
-    return load_part(SweepGoal, plain_tree(data, "goal"), "goal")
+    goal: SweepGoal = load_part(SweepGoal, plain_tree(data, "goal"), "goal")
+    return goal

@@ -21,12 +21,8 @@ def read_goal(folder: Folder) -> SweepGoal | None:
 
 
 def keep_goal(folder: Folder, goal: SweepGoal | None) -> None:
-    """Replace the folder's goal. Raises: OSError"""
-    if goal == read_goal(folder):
-        return
-    if goal is None:
-        folder.remove(GOAL_FILE)
-    else:
+    """Replace the folder's goal. None keeps it, because a sweep may be resumed from sweep.json. Raises: OSError"""
+    if goal is not None and goal != read_goal(folder):
         folder.write(GOAL_FILE, dump(goal.plain) + b"\n")
 
 

@@ -18,7 +18,7 @@ from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
-from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
+from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
 from engine.sweeps.versions import other_engine
 from spark_batch.commands.verdicts import print_verdicts
 from spark_batch.driver import repair
@@ -197,8 +197,8 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
     failed = Problems.of_summary(summary).runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
-    if sweep.goal is not None:
-        print_verdicts(folder, sweep.goal)
+    if (goal := read_goal(folder)) is not None:
+        print_verdicts(folder, goal)
 
 
 def _read(name: str) -> bytes:

@@ -61,7 +61,7 @@ describe('a form from a schema', () => {
 
   it('splits a property name into a title and a unit', () => {
     expect(titleOf('carrier_sense_dbm')).toEqual({ title: 'Carrier sense', unit: 'dBm' })
-    expect(titleOf('rate_per_s')).toEqual({ title: 'Rate', unit: '/s' })
+    expect(titleOf('crashes_per_s')).toEqual({ title: 'Crashes', unit: '/s' })
     expect(titleOf('exponent')).toEqual({ title: 'Exponent', unit: '' })
   })
 

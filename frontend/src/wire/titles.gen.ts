@@ -47,6 +47,10 @@ export const TITLES = {
       "Warm-up",
       "s"
     ],
+    "rate_per_s": [
+      "Rate per publisher",
+      "/s"
+    ],
     "zipf": [
       "Zipf exponent",
       ""

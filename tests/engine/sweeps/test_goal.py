@@ -7,6 +7,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep, sweep_id
 from engine.sweeps.goal_checks import goal_of_metric
+from engine.sweeps.growth import growth
 from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
 from tests.engine.support import document_of
 
@@ -65,11 +66,13 @@ def test_a_goal_changes_the_sweep_only_by_the_metrics_that_it_adds():
 def test_a_folder_accepts_every_goal_over_its_metrics_and_keeps_the_latest(tmp_path):
     folder, first = Folder(tmp_path), sweep_with(BYTES | {"bounds": [{"metric": "delay_s", "at_most": 1}]})
     folder.claim(first)
+    latest = None
     for goal in (BYTES | {"minimise": "delay_s"}, BYTES | {"minimise": "duplicates"}, None, BYTES):
         sweep = with_recorded_metrics(sweep_with(goal), folder)
         assert not folder.claim(sweep)
         keep_goal(folder, sweep.goal)
-        assert read_goal(folder) == sweep_with(goal).goal
+        latest = sweep_with(goal).goal or latest
+        assert read_goal(folder) == latest
     with pytest.raises(ScenarioError, match="not recorded in this sweep"):
         with_recorded_metrics(sweep_with(BYTES | {"minimise": "air_time_s"}), folder)
     (tmp_path / "goal.json").write_text("{")
@@ -83,3 +86,12 @@ def test_without_a_goal_the_metric_and_the_compared_axis_make_one():
     assert goal_of_metric(sweep, "delivery_ratio").plain == {"maximise": "delivery_ratio", **choose}
     with pytest.raises(ScenarioError, match="not an axis"):
         goal_of_metric(sweep, "duplicates", "radio")
+
+
+def test_a_sweep_with_a_goal_grows_by_a_protocol_that_has_other_default_metrics():
+    small, large = (
+        sweep_with(BYTES, PROTOCOLS | {"values": [{"name": "flooding"}]}),
+        sweep_with(BYTES, PROTOCOLS | {"values": [{"name": "psvr"}, {"name": "flooding"}]}),
+    )
+    assert {*small.metrics} < {*large.metrics}
+    assert growth(small, large).point(0) == 1
