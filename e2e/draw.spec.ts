@@ -222,3 +222,14 @@ test.describe('on a phone', () => {
     expect(await linksOfRun(page)).toEqual(['a-hub', 'b-hub'])
   })
 })
+
+test('editing a network with measured links first says that they are lost @slow', async ({ page }) => {
+  const nodes = [{ id: 'a' }, { id: 'b' }]
+  const topology = { kind: 'explicit', nodes, links: [['a', 'b']], quality: [[0.9, 0.8]] }
+  await openSession(page, { version: 1, topology, protocol: { name: 'flooding' } })
+  await openNetworks(page)
+  await page.getByRole('button', { name: 'Edit this network' }).click()
+  await expect(page.getByRole('alert')).toContainText('not the delivery ratios')
+  await page.getByRole('button', { name: 'Open the editor anyway' }).click()
+  await expect(page.getByRole('application', { name: 'Drawing' })).toBeVisible()
+})

@@ -44,6 +44,7 @@ const schema: Schema = {
 const param = (rest: Partial<Param>): Param => ({
   name: 'x',
   layer: '',
+  group: 'setting',
   kind: 'int',
   default: 1,
   title: 'X',
@@ -265,4 +266,16 @@ it('varies the hello period around the timeout that automatic link selection has
   expect(suggestedAxis(hello!)).toMatchObject({
     zip: [{ values: [0.5, 1, 2, 4] }, { times: 19.2 }],
   })
+})
+
+it('lists the timers of a protocol first, and marks its internal limits', () => {
+  const params = (['limit', 'setting', 'timer'] as const).map((group) => param({ name: group, group }))
+  const fields = fieldsToVary(base, schema, [protocol('psvr', 'PSVR', { params })])
+  expect(
+    fields.filter(({ group }) => group === 'Protocol').map(({ path, isLimit }) => [path, isLimit]),
+  ).toEqual([
+    ['protocol.params.timer', undefined],
+    ['protocol.params.setting', undefined],
+    ['protocol.params.limit', true],
+  ])
 })
