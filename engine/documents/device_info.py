@@ -23,7 +23,9 @@ _MARKS = (
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
 _FIELD = "|".join(FIELDS)
 _SECRET = re.compile(
-    "|".join((rf'(?:"(?:{_FIELD})"\s*+|^ *+(?:{_FIELD})):', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")),
+    "|".join(
+        (rf'(?:"(?:{_FIELD})"\s*+|^[ \t-]*+(?:{_FIELD})):', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")
+    ),
     re.IGNORECASE | re.MULTILINE,
 )
 """The marks of keys, passwords and channels in JSON or YAML from either firmware. An excerpt has none of these fields."""

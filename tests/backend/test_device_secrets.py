@@ -122,7 +122,9 @@ def test_a_secret_in_any_other_field_stays_out_of_the_excerpt_and_the_reply():
     assert SECRET not in outcome(open_file, json.dumps(private).encode())
 
 
-@pytest.mark.parametrize("line", ["psk: {}", "channel_url: {}", "security:\n  privateKey: base64:{}"])
+@pytest.mark.parametrize(
+    "line", ["psk: {}", "channel_url: {}", "security:\n  privateKey: base64:{}", "- psk: {}", "\tpsk: {}"]
+)
 def test_a_part_of_the_exported_settings_is_not_quoted(line):
     text = line.format(SECRET) + "\n"
     assert SECRET not in outcome(load_scenario, text) + outcome(open_file, text.encode()) + uploaded(text)
