@@ -2,7 +2,7 @@
 
 A command has no effect if it acts only on failed nodes or their links, if it leaves the nodes, working links, losses,
 movement and the positions that the protocol reads as they were, or if it finds no subscription to end, or no message to
-reschedule or corrupt.
+reschedule or corrupt. A repeated `subscribe` has an effect, because it can repair a node that has lost its subscription.
 `corrupt`, `inject` and `set-timer` on a working node, and changes of a link trace between working nodes, always count as
 faults. Loss rates are compared to six decimal places, because no run could tell a smaller change from chance.
 If errors of the top layer begin when no effect is pending any more, for example under a lasting loss, and a
