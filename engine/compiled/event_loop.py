@@ -10,6 +10,7 @@ import numpy as np
 
 from engine.compiled.kernel import (
     AWAY,
+    CACHED_LINKS,
     CAUSE,
     D_SEQ,
     D_TIME,
@@ -318,7 +319,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
             fields = view(row, F_FIELDS, len(row))
             return_message(net, v, j, kind, fields, view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE]))
     prefetch_hops(net)
-    if not FAR or j == NONE:
+    if len(net.link) > CACHED_LINKS and (not FAR or j == NONE):
         prefetch_frames(st, net)
     k[HANDLING] = 1
     begin_handling(net, count, frame, row[F_PUBLICATION], row[F_HOPS])
@@ -459,6 +460,6 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
             receive_frame(st, net, f)
         else:
             remove_first(net, x)
-            if k[IS_HEAP] == 0:
+            if k[IS_HEAP] == 0 and len(net.link) > CACHED_LINKS:
                 prefetch_timers(st, net)
             play_entry(st, net, x)

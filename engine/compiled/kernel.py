@@ -97,6 +97,10 @@ TIMER = -2
 NONE = -1
 KEPT_SENDS = 10_000
 
+CACHED_LINKS = (
+    2_000  # directed links, up to which a network fits the processor's cache and prefetching only costs time
+)
+
 HEAP_WORK = 64  # search steps per event, beyond which a heap is faster
 HEAP_AFTER = 4096  # events over which that is measured
 
