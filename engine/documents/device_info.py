@@ -21,12 +21,9 @@ _MARKS = (
     *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
-_FIELD = "|".join(FIELDS)
 _SECRET = re.compile(
-    "|".join(
-        (rf'(?:"(?:{_FIELD})"\s*+|^[ \t-]*+(?:{_FIELD})):', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")
-    ),
-    re.IGNORECASE | re.MULTILINE,
+    "|".join((rf"""\b(?:{"|".join(FIELDS)})["']?\s*+:""", *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")),
+    re.IGNORECASE,
 )
 """The marks of keys, passwords and channels in JSON or YAML from either firmware. An excerpt has none of these fields."""
 _OF_NETWORKS = frozenset((

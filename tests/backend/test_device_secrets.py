@@ -123,7 +123,15 @@ def test_a_secret_in_any_other_field_stays_out_of_the_excerpt_and_the_reply():
 
 
 @pytest.mark.parametrize(
-    "line", ["psk: {}", "channel_url: {}", "security:\n  privateKey: base64:{}", "- psk: {}", "\tpsk: {}"]
+    "line",
+    [
+        "psk: {}",
+        "channel_url: {}",
+        "security:\n  privateKey: base64:{}",
+        "- psk: {}",
+        "{{'psk' : {}}}",
+        "\tpsk: {}",
+    ],
 )
 def test_a_part_of_the_exported_settings_is_not_quoted(line):
     text = line.format(SECRET) + "\n"
