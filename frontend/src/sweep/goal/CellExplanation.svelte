@@ -30,6 +30,11 @@
   const results = $derived(showsAll ? cell.results : best)
   const rivals = $derived(rivalsOf(cell, decision, axes))
   const labelOf = ({ choice }: { choice: number }): string => decision.choices[choice]!.label
+  /** A choice that is crossed out needs a reason, unless its row shows a missed bound. */
+  const notes = $derived.by(() => {
+    const unexplained = best.filter(({ bounds }) => bounds.every(({ state }) => state !== 'missed'))
+    return new Set([...cell.notes, ...unexplained.flatMap(({ obstacle }) => obstacle ?? [])])
+  })
 
   function valueText(path: string, value: number): string {
     return isShare(path) ? asPercent(value) : `${formatNumber(value)} ${result.dim(path)?.unit ?? ''}`.trim()
@@ -78,7 +83,7 @@
       {/if}
     </div>
   {/each}
-  {#each cell.notes as note, k (k)}<p class="note">{note}</p>{/each}
+  {#each notes as note (note)}<p class="note">{note}</p>{/each}
   {#if rivals[0]}
     <footer>
       <button class="outline" disabled={opening.busy} onclick={() => void openCell(result, decision, cell)}>

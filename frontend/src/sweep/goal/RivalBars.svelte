@@ -4,6 +4,7 @@
   import { capitalise } from '../../util/format'
   import type { Decision, DecisionResult } from '../../wire/messages.gen'
   import { cut } from '../charts/scales'
+  import { wrapped } from '../charts/svg'
   import { DELIVERY_RATIO, formatMeasure, type Measure } from '../measures'
   import { isLowerBound, limitOf, limitText, metricOf } from './goal'
   import { SIGNS, endsOf, estimateText, scaleOf } from './numbers'
@@ -17,8 +18,8 @@
     svg?: SVGSVGElement | undefined
   }
   let { decision, results, named, colors, palette, svg = $bindable() }: Props = $props()
-  /** The heights of the titles, of a row and of the limits, and the room for the text after a bar, px. */
-  const [HEAD, ROW, FOOT, VALUE] = [22, 54, 20, 64]
+  /** The heights of a line of the titles, of a row and of the limits, and the room for the text after a bar, px. */
+  const [LINE, ROW, FOOT, VALUE] = [14, 54, 20, 64]
   let room = $state(0)
   const { color } = $derived(palette)
   const { goal, choices } = $derived(decision)
@@ -26,7 +27,6 @@
   const column = $derived(Math.max(104, (0.44 * room) / Math.max(1, goal.bounds.length)))
   const barsWidth = $derived(Math.max(136, room - column * goal.bounds.length))
   const width = $derived(Math.floor(barsWidth + column * goal.bounds.length))
-  const bottom = $derived(HEAD + ROW * results.length)
   const inks = $derived({ met: color.legit, unclear: color['wrong-ink'], missed: color.verdict })
 
   /** Returns the linear map from the range of `values` to the pixels between `from` and `to`. */
@@ -46,9 +46,21 @@
       const noun = bound.metric === DELIVERY_RATIO ? 'delivered' : own.title
       const kept = `${isLowerBound(bound) ? '≥' : '≤'} ${limitText(limitOf(bound), own)}`
       const [from, to] = bound.share || isLowerBound(bound) ? [x(limit), right] : [left, x(limit)]
-      return { title: bound.share ? `runs ${kept}: ${noun}` : noun, unit, limit, left, right, x, from, to }
+      return {
+        title: bound.share ? `runs with ${noun} ${kept}` : noun,
+        unit,
+        limit,
+        left,
+        right,
+        x,
+        from,
+        to,
+      }
     }),
   )
+  const titles = $derived(bounds.map(({ title }) => wrapped(capitalise(title), (column - 8) / 6.8)))
+  const top = $derived(8 + LINE * Math.max(1, ...titles.map(({ length }) => length)))
+  const bottom = $derived(top + ROW * results.length)
   const spoken = $derived(
     results.map(
       ({ choice, mean, bounds: own, obstacle }) =>
@@ -75,9 +87,9 @@
     data-testid="cell-bars"
   >
     {@render words(cut(capitalise(measure.title), Math.floor(barsWidth / 6.4)), 0, 12, color.ink)}
-    {#each bounds as { title, unit, limit, left, right, x, from, to }, k (k)}
-      {@render words(cut(capitalise(title), Math.floor(column / 6.6)), left, 12, color.ink)}
-      <rect x={from} y={HEAD} width={to - from} height={bottom - HEAD} fill={color['legit-soft']} />
+    {#each bounds as { unit, limit, left, right, x, from, to }, k (k)}
+      {#each titles[k] ?? [] as line, i (i)}{@render words(line, left, 12 + i * LINE, color.ink)}{/each}
+      <rect x={from} y={top} width={to - from} height={bottom - top} fill={color['legit-soft']} />
       {const middle = $derived(Math.max(left + 20, Math.min(right - 22, x(limit))))}
       {@render words(limitText(limit, unit), middle, bottom + 15, color.legit, 650, 12, 'middle')}
     {/each}
@@ -85,7 +97,7 @@
       {const { label, name } = $derived(choices[choice]!)}
       {const hue = $derived(colors.get(name)!)}
       {const [low, high] = $derived(endsOf(mean, measure).map(bar))}
-      <g transform="translate(0 {HEAD + row * ROW})">
+      <g transform="translate(0 {top + row * ROW})">
         <title>{spoken[row]}</title>
         {@render words(
           cut(`${obstacle ? '✕ ' : ''}${label}`, Math.floor(barsWidth / 7)),

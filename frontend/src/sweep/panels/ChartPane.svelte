@@ -93,9 +93,10 @@
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
   const caveats = $derived.by(() => {
-    const noted = goal ? (decisions.shown?.cells.filter(({ notes }) => notes.length) ?? []) : []
-    if (!result.hasMap) return noted[0]?.notes.join(' ')
-    return noted.length && `The winner map has caveats for ${plural(noted.length, 'case')}.`
+    const [first, ...others] = goal ? (decisions.shown?.cells.filter(({ notes }) => notes.length) ?? []) : []
+    if (!first || !result.hasMap) return first?.notes.join(' ')
+    const more = others.length ? ` (and caveats in ${plural(others.length, 'more case')})` : ''
+    return `${capitalise(first.label)}${more}: ${first.notes[0]}`
   })
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
