@@ -10,6 +10,7 @@ from engine.core.pause_points import checking
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import differences, in_slices, seen
+from tests.engine.layers.test_depth_limit import DEEPER
 from tests.engine.support import document_of, play, publish, subscribe
 
 pytestmark = pytest.mark.slow
@@ -117,3 +118,9 @@ def test_a_full_table_stops_the_run_at_the_next_command_or_second(publishes, sto
         assert run.now == stop_s
         stopped.append(run)
     assert differences(*map(seen, stopped)) == []
+
+
+def test_the_engine_stops_for_a_tree_that_outgrows_its_depth_limit():
+    expected, run = (play(DEEPER["root fails"], engine=x, judged=False) for x in ("interpreted", "compiled"))
+    assert run.params["max_depth"] == expected.params["max_depth"] > 10
+    assert run.digest == expected.digest
