@@ -67,6 +67,10 @@ def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     if problem := spark_problem():
         raise MissingExtra(f"{argv[0]} {problem}")
     require("spark", argv[0])
+    if argv[0] == "sweep":
+        from backend.examples import SWEEPS_FOLDER
+
+        argv = ["sweep", f"--examples={SWEEPS_FOLDER}", *argv[1:]]
     sys.stdout.flush()
     os.execv(sys.executable, [sys.executable, "-P", "-m", "spark_batch", *argv])
 

@@ -384,7 +384,7 @@ def _refuse_unknown(name: str) -> None:
     if name == "-" or is_path or os.path.lexists(name):
         return
     if name in examples.SWEEPS:
-        allowed = f"ringcast sweep {examples.SWEEPS_FOLDER / name}.json --out DIR"
+        allowed = f"ringcast sweep {name} --out DIR"
         raise ScenarioError("file", name, allowed, "no such file, and this example is a sweep")
     if any(entry.name == name for entry in catalogue()):
         allowed = f"ringcast run --topology {name}"

@@ -1,8 +1,9 @@
 """Implements `ringcast sweep FILE --out DIR`, which runs a sweep on Spark with a progress bar on the terminal."""
 
+import os
 import sys
 import threading
-from argparse import ArgumentParser, Namespace
+from argparse import SUPPRESS, ArgumentParser, Namespace
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
@@ -38,7 +39,11 @@ REHEARSAL_S = 10.0
 
 def add_options(parser: ArgumentParser) -> None:
     """Add the options of `ringcast sweep` to the parser."""
-    parser.add_argument("file", metavar="FILE", help="a sweep document, or - for standard input")
+    parser.add_argument(
+        "file", metavar="FILE", help="a sweep document, the name of an example, or - for standard input"
+    )
+    # The `ringcast` command knows where the examples are installed.
+    parser.add_argument("--examples", type=Path, help=SUPPRESS)
     parser.add_argument(
         "--out",
         metavar="DIR",
@@ -56,7 +61,7 @@ def add_options(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
-    text, note = decoded(_read(args.file), "sweep")
+    text, note = decoded(_read(args.file, args.examples), "sweep")
     sweep = load_sweep(text, "sweep")
     if note:
         sys.stderr.write(f"warning: {note}\n")
@@ -201,15 +206,21 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         print_verdicts(folder, goal)
 
 
-def _read(name: str) -> bytes:
-    """Read the sweep document from a file, or from standard input for "-", up to one byte beyond the size limit."""
+def _read(name: str, examples: Path | None) -> bytes:
+    """Read the sweep document from a file, or from standard input for "-", up to one byte beyond the size limit.
+
+    The name of a document in the folder `examples` stands for that document, unless a file has this name.
+    """
+    path, known = Path(name), {x.stem: x for x in examples.glob("*.json")} if examples else {}
+    if name in known and (os.path.isdir(name) or not os.path.lexists(name)):
+        path = known[name]
     try:
         if name == "-":
             return sys.stdin.buffer.read(MAX_DOCUMENT + 1)
-        with Path(name).open("rb") as file:
+        with path.open("rb") as file:
             return file.read(MAX_DOCUMENT + 1)
     except OSError as error:
-        allowed = "a file that can be read, or - for standard input"
+        allowed = "a file that can be read, the name of an example, or - for standard input"
         raise ScenarioError("FILE", name, allowed, error.strerror or "unreadable") from None
 
 

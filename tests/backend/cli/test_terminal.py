@@ -249,7 +249,7 @@ def test_an_unknown_name_gets_suggestions_and_the_help_lists_the_examples(comman
         "same-fualt-psvr": "did you mean 'same-fault-psvr'?",
         "psvr-fig4.json": "did you mean 'psvr-fig4'?",
         "xyzzy": ", ".join(examples.ORDER),
-        "psvr-fig7": f"ringcast sweep {examples.SWEEPS_FOLDER / 'psvr-fig7.json'}",
+        "psvr-fig7": "ringcast sweep psvr-fig7 --out",
         "leipzig": "ringcast run --topology leipzig",
         "mine.json": 'no such file or directory (found "mine.json")',
     }.items():
