@@ -305,23 +305,21 @@ test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   const files = (await readdir(new URL('../examples/sweeps', import.meta.url))).filter((name) =>
     name.endsWith('.json'),
   )
-  const papers = page.getByRole('region', { name: 'Test the PSVR paper’s claims' }).getByRole('listitem')
-  await expect(papers).toHaveText([
-    /denser networks.*Fig\. 7: \d+\sclaims/s,
-    /no fading.*Fig\. 8/s,
-    /times the subscription messages.*§1/s,
-  ])
+  const maps = page.getByRole('region', { name: 'Where does PSVR win?' }).getByRole('listitem')
+  await expect(maps).toHaveText([/omits control overhead/, /overhead counts/, /our reconstruction/])
+  await expect(maps.first().getByRole('row').first().getByRole('cell').first()).toHaveText(/^PSVR\s*−\d+\s%$/)
   // Other tests leave their sweeps and errors on this server.
-  const sections = page.getByRole('region', { name: /^(Test the PSVR|Ask about your run|More experiments)/ })
+  const sections = page.getByRole('region', { name: /^(Where does PSVR|Ask about your run|The papers’)/ })
   await expect(sections).toHaveCount(3)
   const text = (await sections.allInnerTexts()).join(' ')
   const words = text.split(/\s+/).filter((word) => /\p{L}/u.test(word))
   expect(words.length).toBeLessThan(230)
-  const others = files.length - (await papers.count())
-  const prepared = page.getByRole('region', { name: 'More experiments' })
-  await prepared.getByRole('button', { name: `All ${others} experiments` }).click()
+  const others = files.length - (await maps.count())
+  const prepared = page.getByRole('region', { name: 'The papers’ experiments' })
+  await expect(prepared.getByRole('listitem')).toHaveText([/Fig\. 7/, /Fig\. 8/, /§1/, /MFT-PubSub/])
+  await prepared.getByRole('button', { name: `${others - 4} other experiments` }).click()
   await expect(prepared.getByRole('listitem')).toHaveCount(others)
-  await prepared.getByRole('button', { name: 'Do mobile brokers scale?' }).click()
+  await prepared.getByRole('button', { name: /^Do mobile brokers scale/ }).click()
   await expect(prepared).toContainText(/MFT-PubSub, Figs\. 2 to 5: of our \d+ verdicts/)
   await prepared.getByRole('button', { name: 'What does a larger network cost?' }).click()
   await expect(prepared).toContainText('tuned PSVR delivers')

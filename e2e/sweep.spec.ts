@@ -362,6 +362,26 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
     await expect(page).toHaveURL(/relative\.protocol=Tree\+per\+publisher/)
     await expect(page.getByTestId('sweep-chart')).toContainText(/relative to Tree per publisher/i)
+
+    await test.step('a ready map opens with the verdicts', async () => {
+      // PSVR and Shen's protocol, for one subscriber at two densities.
+      await page.route('**/api/examples/map-shortcuts', async (route) => {
+        const document = (await (await route.fetch()).json()) as { axes: { values: unknown[] }[] }
+        const kept = [[0], [1, 2], [0, 1]]
+        const axes = document.axes.map((axis, k) => ({
+          ...axis,
+          values: kept[k]!.map((j) => axis.values[j]),
+        }))
+        await route.fulfill({ json: { ...document, axes, repetitions: 2 } })
+      })
+      await page.goBack()
+      await page.getByRole('button', { name: /runs: Where do PSVR’s shortcuts pay\?/ }).click()
+      await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', {
+        timeout: 200_000,
+      })
+      await expect(page).toHaveURL(/chart=winners/)
+      await expect(page.getByTestId('winner-map').getByRole('button')).toHaveCount(2)
+    })
   })
 
   test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {

@@ -30,15 +30,6 @@ def _counts(*figures: str) -> Counter[str]:
     )
 
 
-def _tally(figure: str) -> str:
-    """Return the short form of `verdicts`, such as "2 claims differ, 3 undetermined"."""
-    counts = _counts(figure)
-    (n, word), *others = (
-        (counts[kind], words[counts[kind] > 1].split()[-1]) for kind, words in WORDS.items() if counts[kind]
-    )
-    return ", ".join([f"{n}\xa0claim{'s' * (n > 1)} {word}", *(f"{k}\xa0{other}" for k, other in others)])
-
-
 def verdicts(*figures: str) -> str:
     """Return the words that count our verdicts on the paper's claims about these figures."""
     counts = _counts(*figures)
@@ -106,12 +97,6 @@ def _fig_7() -> Card:
                 "from": CLAIM_FROM,
             },
         },
-        "brief": {
-            "answer": f"With {degree} neighbours, PSVR needs **{gain[1]:.0f}\xa0%** more for one subscriber, "
-            f"and **{gain[10]:.0f}\xa0%** for ten.",
-            "caveat": "Our verdicts use denser networks.",
-            "verdicts": f"Fig. 7: {_tally('psvr-7')}",
-        },
     }
 
 
@@ -135,12 +120,6 @@ def _fig_8() -> Card:
         f"this radio has no fading. The periods and the {document['repetitions']} networks are our choice.",
         "chart": "",
         "picture": _picture(papers.FIG_8, "Delivered, by repair period", x, lines) | {"unit": "%"},
-        "brief": {
-            "answer": f"With {first} and repairs every 2\xa0s, PSVR delivers **{sparsest['PSVR, 2 s']}** "
-            f"and Shen **{sparsest['Shen, 2 s']}**.",
-            "caveat": "Unlike the paper, we simulate no fading. The periods are our choice.",
-            "verdicts": f"Fig. 8: {_tally('psvr-8')}",
-        },
     }
 
 
@@ -171,12 +150,6 @@ def _changes() -> Card:
             parts.axis("changes per second", rates),
             lines,
         ),
-        "brief": {
-            "answer": f"At {last} change/s, PSVR’s transmissions rise from **{lines[usual][0]:.0f}** "
-            f"to **{lines[usual][-1]:.0f}**.",
-            "caveat": f"The short lease sends {subs[short] / subs[usual]:.0f} times the subscription messages.",
-            "verdicts": "§1: no figure in the paper",
-        },
     }
 
 

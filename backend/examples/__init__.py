@@ -41,6 +41,9 @@ ORDER = (
 )
 SWEEPS_FOLDER = built("sweeps", ROOT / "examples" / "sweeps")
 SWEEPS = {
+    "map-shortcuts": "The protocol that needs the fewest transmissions per publication, by subscribers and density.",
+    "map-bytes": "The protocol and timers that send the fewest bytes, by subscribers and publication rate.",
+    "map-unstable-links": "The protocol and timers that send the fewest bytes while links fail and subscriptions move.",
     "psvr-fig7": "Fig. 7 of the PSVR paper for 100 nodes and two densities: the messages of PSVR, of a tree for each "
     "publisher and of a single tree, by the number of subscribers.",
     "psvr-fig8": "A small version of Fig. 8 of the PSVR paper, without fading: the delivery ratios of PSVR and Shen's "

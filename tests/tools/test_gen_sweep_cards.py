@@ -10,7 +10,7 @@ from backend.research import lora_comparison as lora
 from backend.research import wake_interval as wake
 from backend.research.system_sweeps import FIRST, RATES, SETTINGS
 from engine.sweeps import load_sweep
-from tools import card_parts, gen_sweep_cards, paper_cards
+from tools import card_parts, gen_sweep_cards, map_cards, paper_cards
 
 CARDS = {card["name"]: card for card in paper_cards.cards() + gen_sweep_cards.cards()}
 
@@ -61,7 +61,7 @@ def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
     assert found == value
 
 
-@pytest.mark.parametrize("name", examples.SWEEPS)
+@pytest.mark.parametrize("name", [name for name in examples.SWEEPS if "goal" not in examples.document(name)])
 def test_a_card_names_every_fault_of_its_sweep(name):
     document = examples.document(name)
     written = json.dumps(document)
@@ -71,6 +71,16 @@ def test_a_card_names_every_fault_of_its_sweep(name):
     assert ("the root or leader is off" in text) == (name == "protocols-root")
     assert ("are weak" in text) == ("weak_links" in written)
     assert bool(re.search(r"\b(lose|loss)\b", text)) == ('loss"' in written)
+
+
+def test_every_sweep_with_a_goal_has_a_map_that_names_its_faults():
+    cards = {card["name"]: card for card in map_cards.cards()}
+    assert set(cards) == {name for name in examples.SWEEPS if "goal" in examples.document(name)}
+    for name, card in cards.items():
+        base = examples.document(name)["base"]
+        assert base["radio"] == {"kind": "ideal"}
+        assert ("a link fails" in card["setting"]) == ("events" in base)
+        assert ("subscriptions move" in card["setting"]) == ("churn_per_s" in base["workload"])
 
 
 def test_faults_on_an_axis_are_named_and_an_event_without_words_is_refused():
@@ -142,17 +152,6 @@ def test_every_line_has_a_value_at_each_x():
     for picture in pictures:
         assert picture["x"]["values"] == sorted(set(picture["x"]["values"]))
         assert {len(line["values"]) for line in picture["series"]} == {len(picture["x"]["values"])}
-
-
-@pytest.mark.parametrize("name", ["psvr-fig7", "psvr-fig8", "subscription-changes"])
-def test_a_closed_card_has_only_numbers_of_the_open_card(name):
-    def numbers(text):
-        return re.findall(r"\d+", text)
-
-    card = CARDS[name]
-    brief = card["brief"]
-    assert set(numbers(brief["answer"] + brief["caveat"])) <= set(numbers(card["sentence"]))
-    assert numbers(brief["verdicts"])[1:] == numbers(card["verdicts"])[1:]
 
 
 @pytest.mark.slow

@@ -1,4 +1,5 @@
 /** Defines the small charts on the cards of the start page. */
+import type { DecisionCell } from '../wire/messages.gen'
 
 export interface CardSeries {
   /** The protocol that gives the series its colour. */
@@ -52,6 +53,33 @@ export interface PaperCard extends Required<PreparedCard> {
   verdicts: string
   /** The manual's page with these verdicts, or with the results. */
   page: string
-  /** The short texts of a card at the top of the page, until it is opened. `**` encloses the numbers of `answer`. */
-  brief?: { answer: string; caveat: string; verdicts: string }
+}
+
+export interface CardCell {
+  verdict: DecisionCell['verdict']
+  /** The protocol that gives the cell its colour. */
+  winner: string | null
+  lines: string[]
+}
+
+/** A winner map. `x` and `y` are the titles of its axes, and its rows run from top to bottom. */
+export interface CardMap {
+  x: string
+  y: string
+  columns: string[]
+  rows: { name: string; cells: CardCell[] }[]
+}
+
+/** The card of a sweep with a goal. */
+export interface MapCard {
+  /** The name of the example sweep. */
+  name: string
+  title: string
+  runs: number
+  picture: CardMap
+  /** `**` encloses its numbers. */
+  answer: string
+  caveat: string
+  /** What the open card adds about the network, the traffic and the timers. */
+  setting: string
 }

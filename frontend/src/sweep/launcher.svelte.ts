@@ -1,8 +1,11 @@
 /** Starts a sweep after a click on its card, and opens its result page. */
 import { sweepPage } from '../state/sweepPage.svelte'
-import { asProblem } from '../wire/api'
+import { api, asProblem } from '../wire/api'
 import type { Job, Problem } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { asSweep } from './document'
+import { draft } from './draft.svelte'
+import { goalFragment } from './goal/goalUrl'
 
 export class Launcher {
   /** The name of the card whose sweep is starting. */
@@ -29,16 +32,33 @@ export class Launcher {
     return { onpointermove: prepare, onpointerdown: prepare, onfocusin: prepare }
   }
 
-  /** `submit` sends the sweep to the server. */
-  async start(name: string, submit: () => Promise<Job>): Promise<void> {
+  /** `submit` sends the sweep to the server. Its `chart` gives the settings with which the result opens. */
+  async start(name: string, submit: () => Promise<Job & { chart?: string }>): Promise<void> {
     if (this.starting) return
     ;[this.starting, this.problem] = [name, null]
     try {
-      const { id } = await submit()
-      if (this.isShown) sweepPage.open(id)
+      const { id, chart } = await submit()
+      if (this.isShown) sweepPage.open(id, chart)
     } catch (error) {
       this.problem = asProblem(error)
     }
     this.starting = ''
+  }
+
+  /** Starts a prepared sweep. The server may already have it with another visitor's goal, so the address has the goal. */
+  startExample(name: string): Promise<void> {
+    return this.start(name, async () => {
+      const document = asSweep(await api.example(name))
+      return { ...(await sweepsApi.start(document)), chart: document.goal ? goalFragment(document.goal) : '' }
+    })
+  }
+
+  /** Opens a prepared sweep in the form. */
+  async editExample(name: string, chart = ''): Promise<void> {
+    try {
+      draft.copyDocument(asSweep(await api.example(name)), 'Prepared sweep', chart)
+    } catch (error) {
+      this.problem = asProblem(error)
+    }
   }
 }

@@ -142,29 +142,5 @@ def test_the_manual_shows_the_stored_results_of_subscription_changes():
             text(label, "transmissions_per_publication", rate=0),
             text(label, "transmissions_per_publication"),
             text(label, "subscription_upkeep_per_s", decimals=0),
-            text(label, "all_messages_per_publication", decimals=0),
         ]
         assert f"| {' | '.join(cells)} |" in manual
-
-
-def test_the_manual_shows_the_stored_results_with_equal_timers_and_ranks_them_correctly():
-    manual = (ROOT / "docs" / "comparison.md").read_text("utf-8")
-    stored = rows_of(papers.data(papers.EQUAL_TIMERS))
-    rare, often = {}, {}
-    for label in papers.TOP_LAYERS:
-        cells = [label]
-        for below, means in zip(papers.LOWER_LAYERS, (rare, often), strict=True):
-            columns = {"series": label, "lower_layers": below, "metric": "all_messages_per_publication"}
-            means[label], high = (float(only(stored, columns)[name]) for name in ("mean", "ci95_high"))
-            cells.append(f"{means[label]:.1f} ± {high - means[label]:.1f}")
-        assert f"| {' | '.join(cells)} |" in manual
-    assert min(rare, key=rare.get) == min(often, key=often.get) == "PSVR 2"
-    assert rare["Shen, tables every 4 s"] < often["PSVR 2"] < rare["PSVR, lease 5 s"] < rare["Shen"]
-    assert often["Shen"] < min(mean for label, mean in often.items() if label.startswith("PSVR,"))
-    assert f"the {often['PSVR 2']:.0f} messages of its defaults" in manual
-
-
-@pytest.mark.long
-@pytest.mark.parametrize(("label", "below"), list(product(papers.TOP_LAYERS, papers.LOWER_LAYERS)))
-def test_the_stored_results_with_equal_timers_can_be_reproduced(label, below):
-    assert_stored(papers.EQUAL_TIMERS, papers.with_equal_timers(label, below))

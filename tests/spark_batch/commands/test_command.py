@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from backend.settings import ROOT
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from spark_batch.spark import java
@@ -23,6 +24,17 @@ def test_a_dry_run_prints_an_estimate_and_writes_no_files(tmp_path: Path) -> Non
     assert "points       8\nruns         48\n" in result.stdout
     assert "topology.mean_degree int64" in result.stdout
     assert not (tmp_path / "out").exists()
+
+
+@pytest.mark.slow
+def test_an_example_is_found_by_its_name_unless_a_file_has_that_name(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    monkeypatch.chdir(tmp_path)
+    Path("map-bytes").mkdir()  # as after `--out map-bytes`
+    Path("density").write_text("{}")
+    # The command reads and checks the document before it misses --out.
+    assert "--out: missing" in ringcast("sweep", "--resume", "map-bytes").stderr
+    assert "version: " in ringcast("sweep", "density").stderr
 
 
 @pytest.mark.slow

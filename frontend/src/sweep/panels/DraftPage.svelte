@@ -21,9 +21,9 @@
   import { sweepKey } from '../key.svelte'
   import { restoreDraft } from '../savedDraft'
   import DraftQuestion from './DraftQuestion.svelte'
-  import PaperSweeps from './PaperSweeps.svelte'
   import PreparedSweeps from './PreparedSweeps.svelte'
   import Questions from './Questions.svelte'
+  import ReadyMaps from './ReadyMaps.svelte'
   import SavedSweeps from './SavedSweeps.svelte'
 
   /** The least width of an earlier sweep's card with its gap, px. */
@@ -101,7 +101,7 @@
         text="Your latest edit has not run yet, so these sweeps leave it out. To include it, press Run in Code first."
       />
     {/if}
-    <PaperSweeps {refused} />
+    <ReadyMaps {refused} />
     <Questions {refused} jobs={earlier.jobs} />
     <PreparedSweeps {refused} />
     <SavedSweeps {earlier} {columns} />

@@ -1,4 +1,4 @@
-<!-- Lists the other sweeps that come with Ringcast. A row opens the sweep's stored results, and a link to its form. -->
+<!-- Lists the papers' experiments, and on request the other sweeps that come with Ringcast. -->
 <script lang="ts" module>
   let showsAll = $state(false)
 </script>
@@ -7,9 +7,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { api, asProblem } from '../../wire/api'
   import type { PreparedCard } from '../cards'
-  import { CARDS, PAPER_CARDS, UNTUNED_PSVR } from '../cards.gen'
-  import { asSweep } from '../document'
-  import { draft } from '../draft.svelte'
+  import { CARDS, MAP_CARDS, PAPER_CARDS, UNTUNED_PSVR } from '../cards.gen'
   import { Launcher } from '../launcher.svelte'
   import CardChart from './CardChart.svelte'
   import Fold from './Fold.svelte'
@@ -18,7 +16,8 @@
   /** `refused`: the server cannot run sweeps. */
   let { refused }: { refused: boolean } = $props()
 
-  const FIRST = ['protocols', 'protocols-root', 'protocols-lossy', 'everybody-walks']
+  const TITLE = 'The papers’ experiments'
+  const WITH_CARDS = new Set([...MAP_CARDS, ...PAPER_CARDS, ...CARDS].map(({ name }) => name))
   const launcher = new Launcher()
 
   /** The server's sweeps without published results. */
@@ -26,67 +25,52 @@
   api.examples().then(
     (examples) =>
       (others = examples
-        .filter(({ name, is_sweep }) => is_sweep && ![...PAPER_CARDS, ...CARDS].some((c) => c.name === name))
+        .filter(({ name, is_sweep }) => is_sweep && !WITH_CARDS.has(name))
         .map(({ name, title, summary }) => ({ name, title, sentence: summary }))),
     (error: unknown) => (launcher.problem = asProblem(error)),
   )
-  const all = $derived([...CARDS, ...PAPER_CARDS.filter(({ brief }) => !brief), ...others])
-  const shown = $derived([
-    ...all.filter(({ name }) => FIRST.includes(name)),
-    ...all.filter(({ name }) => showsAll && !FIRST.includes(name)),
-  ])
+  const more = $derived([...CARDS, ...others])
 
   const hasBothPsvrs = ({ picture }: PreparedCard): boolean =>
     ['psvr', 'psvr2'].every((name) => picture?.series.some(({ protocol }) => protocol === name))
-
-  async function edit(name: string): Promise<void> {
-    try {
-      draft.copyDocument(asSweep(await api.example(name)), 'Prepared sweep')
-    } catch (error) {
-      launcher.problem = asProblem(error)
-    }
-  }
 </script>
 
-<section class="third" aria-label="More experiments">
-  <h2>More experiments</h2>
+<section class="third" aria-label={TITLE}>
+  <h2>{TITLE}</h2>
   <ErrorMessage problem={launcher.problem} />
   <div class="rows">
     <ul>
-      {#each shown as card (card.name)}
-        {const paper = $derived(PAPER_CARDS.find(({ name }) => name === card.name))}
-        {#if paper}<PaperSweep {paper} {launcher} {refused} />
-        {:else}
-          <Fold title={card.title}>
-            {#snippet children(isOpen)}
-              {#if isOpen}
-                <div class="details">
-                  {#if card.picture}<CardChart chart={card.picture} />{/if}
-                  <p>{card.sentence} {card.faults}</p>
-                  {#if card.picture}
-                    <p class="mute">
-                      The timers are Ringcast’s defaults, not the papers’ values.
-                      {#if hasBothPsvrs(card)}{UNTUNED_PSVR}{/if}
-                    </p>
-                  {/if}
-                  <div>
-                    <button
-                      class="link"
-                      aria-label="Edit and run: {card.title}"
-                      onclick={() => void edit(card.name)}
-                    >
-                      Edit and run
-                    </button>
-                  </div>
+      {#each PAPER_CARDS as paper (paper.name)}<PaperSweep {paper} {launcher} {refused} />{/each}
+      {#each showsAll ? more : [] as card (card.name)}
+        <Fold title={card.title}>
+          {#snippet children(isOpen)}
+            {#if isOpen}
+              <div class="details">
+                {#if card.picture}<CardChart chart={card.picture} />{/if}
+                <p>{card.sentence} {card.faults}</p>
+                {#if card.picture}
+                  <p class="mute">
+                    The timers are Ringcast’s defaults, not the papers’ values.
+                    {#if hasBothPsvrs(card)}{UNTUNED_PSVR}{/if}
+                  </p>
+                {/if}
+                <div>
+                  <button
+                    class="link"
+                    aria-label="Edit and run: {card.title}"
+                    onclick={() => void launcher.editExample(card.name)}
+                  >
+                    Edit and run
+                  </button>
                 </div>
-              {/if}
-            {/snippet}
-          </Fold>
-        {/if}
+              </div>
+            {/if}
+          {/snippet}
+        </Fold>
       {/each}
     </ul>
     <button class="final link" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
-      {showsAll ? 'Fewer' : `All ${all.length}`} experiments
+      {showsAll ? 'Fewer' : `${more.length} other`} experiments
     </button>
   </div>
 </section>
