@@ -24,6 +24,7 @@ from engine.sweeps.problems import sweep_warnings
 from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
 from spark_batch.driver.job import Job, extend_folder
 from spark_batch.driver.progress_bar import ProgressBar
+from spark_batch.driver.repair import check_columns
 from spark_batch.driver.summary import is_readable, read_rows
 from spark_batch.driver.upload import upload
 from spark_batch.executor.chunks import read_runs
@@ -48,6 +49,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     sweep = with_recorded_metrics(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()
+        check_columns(folder)
         bar = ProgressBar(sweep.name)
         try:
             bar.begin(sweep.runs)

@@ -11,34 +11,27 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from engine.sweeps.decision.answer import Decision
 from engine.sweeps.decision.decide import decide
+from engine.sweeps.extension import earlier_files
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.goal import load_goal
-from engine.sweeps.goal_checks import goal_of_metric
 from engine.sweeps.stored_goal import read_goal
 
 
-def decision(root: Path, id: str, text: str | None, metric: str | None, axis: str | None) -> Decision:
-    """Answer the goal in the JSON `text`, or else the goal of a metric, or else the sweep's own. Raises ScenarioError."""
+def decision(root: Path, id: str, text: str | None) -> Decision:
+    """Answer the goal in the JSON `text`, or else the sweep's own. Raises ScenarioError."""
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
     if sweep.points > MAX_POINTS:
         allowed = f"at most {MAX_POINTS:,} points; for more, export the runs and use ringcast.read_sweep"
         raise ScenarioError("goal", f"{sweep.points:,} points", allowed, "too many points for a verdict")
-    if text is not None:
-        goal = load_goal(text)
-    elif metric is not None:
-        goal = goal_of_metric(sweep, metric, axis)
-    elif (own := read_goal(folder)) is not None:
-        goal = own
-    else:
-        raise ScenarioError("goal", "nothing", "a goal or a metric in the request", "this sweep has no goal")
+    if (goal := read_goal(folder) if text is None else load_goal(text)) is None:
+        raise ScenarioError("goal", "nothing", "a goal in the request", "this sweep has no goal")
 
     def read(names: list[str]) -> Iterator[Columns]:
-        plan, _ = finished_chunks(folder)
+        # An interrupted extension may have left the plan of the smaller sweep.
+        plan = None if earlier_files(folder) else finished_chunks(folder)[0]
         return (columns for _, columns in stored_rows(folder, plan).by_point(names))
 
     try:
         return decide(sweep, goal, read)
-    except (
-        FileNotFoundError
-    ):  # a sweep that grows has just deleted its earlier rows, which its chunks now have
+    except FileNotFoundError:  # a growing sweep has just deleted its earlier rows, which its chunks have too
         return decide(sweep, goal, read)

@@ -55,9 +55,10 @@ class StoredRows:
 
         sweep = self._sweep
         for name, data, growth in extension.read_earlier(self._folder, sweep):
-            columns = self._read(parquet.earlier_reader(self._folder, name, data), ["point", "seed", *names])
+            source = parquet.earlier_reader(self._folder, name, data)
+            columns = self._read(source, list(dict.fromkeys(["point", "seed", *names])))
             points = {old: growth.point(old) for old in set(columns["point"])}
-            for old, seed, *values in zip(*columns.values(), strict=True):
+            for old, seed, *values in zip(*(columns[x] for x in ("point", "seed", *names)), strict=True):
                 if (point := points[old]) is not None:
                     yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 

@@ -1,4 +1,4 @@
-"""Checks that a sweep can answer a goal, and makes the goal for a sweep that has none."""
+"""Checks that a sweep can answer a goal."""
 
 from dataclasses import replace
 from math import ceil
@@ -12,19 +12,6 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.incomparable import EXAMINED_POINTS, incomparable_points
 from engine.sweeps.metrics import declaration
 from engine.sweeps.names import Names
-
-
-def goal_of_metric(sweep: Sweep, metric: str, axis: str | None = None) -> SweepGoal:
-    """Return the goal of finding the best value of an axis, by default the compared axis, in one metric.
-
-    A metric that has no better direction is maximised. Raises: ScenarioError
-    """
-    check_recorded(sweep, {"metric": metric})
-    path, firsts = axis or sweep.compare, {c.path: x.columns[0].path for x in sweep.axes for c in x.columns}
-    if path not in firsts:
-        raise ScenarioError("axis", path, one_of(path, list(firsts)), "not an axis of this sweep")
-    direction = "minimise" if declaration(metric).better == "less" else "maximise"
-    return SweepGoal.model_validate({direction: metric, "choose": [firsts[path]]})
 
 
 def check_recorded(sweep: Sweep, metrics: dict[str, str]) -> None:

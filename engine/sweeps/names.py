@@ -18,6 +18,8 @@ from engine.sweeps.axes import PARAMETERS_PREFIX, Axis
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import declaration
 
+LONGEST = 300
+"""A value whose name would be longer, such as a list of nodes, is numbered instead. Every cell repeats the name."""
 _WHOLE_PARTS = {
     "protocol": "Protocol", "protocol.name": "Protocol", "topology": "Network", "topology.name": "Network",
     "radio": "Radio", "radio.kind": "Radio",
@@ -146,10 +148,12 @@ class AxisNames:
             for name, count in counts.items()
             if count > 1
         }
-        return [
+        texts = (
             ", ".join([name, *(self._names.setting(x, own[x]) for x in differing.get(name, ()) if x in own)])
             for name, own in zip(names, fields, strict=True)
-        ]
+        )
+        title = f"{self.title} " * (self.path in _WHOLE_PARTS)
+        return [text if len(text) <= LONGEST else f"{title}no. {j}" for j, text in enumerate(texts, 1)]
 
 
 def leaves(path: str, value: object) -> dict[str, Any]:

@@ -161,6 +161,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
 def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
     """Raise ScenarioError unless the sweep may run in the folder. Announce an extension."""
     folder.check_engine()
+    repair.check_columns(folder)
     is_extension = extends(sweep, stored := folder.sweep())
     if folder.begun and not resume and not is_extension:
         allowed = "another folder, --resume to continue it, or more repetitions or values to extend it"

@@ -7,11 +7,15 @@ its runs. Two writers of Ringcast 2.1.0 could leave chunks of two different plan
 import sys
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from itertools import islice
 from typing import NamedTuple
 
+from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, Sweep
-from engine.sweeps.damage import DamagedFile
+from engine.sweeps.damage import DamagedFile, matches_checksum
 from engine.sweeps.folder import chunk_name, span_of
+from engine.sweeps.origin import stored_origin
+from engine.sweeps.rows import row_columns
 from spark_batch.executor.chunks import arrow_schema, decode
 
 
@@ -57,6 +61,17 @@ def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
         # Chunks of another sweep may instead mean that sweep.json was edited, and must then not be deleted.
         folder.check_document()
     return chunks
+
+
+def check_columns(folder: Folder) -> None:
+    """Raise ScenarioError if a pre-release of this engine wrote other columns, so that no repair deletes its results."""
+    for data in folder.read_chunks(islice(folder.chunks(), 1)):
+        if matches_checksum(data) and stored_origin(data) and not folder.is_foreign(data):
+            stored = decode(folder, "rows", data).column_names
+            if other := set(stored).symmetric_difference(row_columns(folder.sweep())):
+                problem = f"its rows have other columns ({', '.join(sorted(other))}) than this engine writes"
+                allowed = "a new folder, to simulate all runs with this engine; the old results stay readable"
+                raise ScenarioError("out", str(folder), allowed, problem)
 
 
 def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:

@@ -258,11 +258,9 @@ async def decision(
     server: Server,
     id: Id,
     goal: Annotated[str | None, Query(max_length=8_000, description="JSON, as in a sweep document")] = None,
-    metric: Annotated[str | None, Query(max_length=100, description="instead of a goal")] = None,
-    axis: Annotated[str | None, Query(max_length=200, description="the choices; default: `compare`")] = None,
 ) -> Response:
     """The verdicts for a goal, by default the sweep's own, from the runs finished so far. Nothing is stored."""
-    return _json(await server.jobs.read(id, partial(as_json, decisions.decision), goal, metric, axis))
+    return _json(await server.jobs.read(id, partial(as_json, decisions.decision), goal))
 
 
 @router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, **_answers(SweepRun))

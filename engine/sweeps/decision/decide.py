@@ -73,7 +73,7 @@ def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -
     ]
     # Among tied settings of one protocol, none is best.
     has_best = ruling.verdict == "winner" or (ruling.verdict == "tie" and layout.compares_protocols)
-    reason = wording.reason(ruling, goal, seeds)
+    best, reason = ruling.ranked[0], wording.reason(ruling, goal, seeds)
     cell = DecisionCell(
         at=list(at),
         label=layout.label(at),
@@ -83,7 +83,7 @@ def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -
         runner_up=ruling.runner_up.choice if ruling.runner_up else None,
         reason=wording.sentence(reason, layout),
         notes=list(wording.notes(ruling, layout, goal)),
-        edges=edges.of(ruling.contenders[0].choice) if has_best else [],
+        edges=edges.of(best.choice, (x.choice for x in found if x.cost == best.cost)) if has_best else [],
         needs_seeds=ruling.verdict == "open" and is_complete,
         results=results,
     )

@@ -59,7 +59,8 @@ def _without_winner(cells: Sequence[DecisionCell], layout: Layout) -> str:
         return f"nobody can win in any of the {len(cells):,} cases"
     if len(ties) == len(cells):
         return f"the best choices tie {_count(len(ties), len(cells))}"
-    return f"none of the {len(cells):,} cases has a clear winner yet"
+    is_open = any(cell.verdict == "open" for cell in cells)
+    return f"none of the {len(cells):,} cases has a clear winner{' yet' * is_open}"
 
 
 def _count(some: int, cases: int) -> str:

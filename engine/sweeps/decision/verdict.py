@@ -106,9 +106,9 @@ def _relation(leader: Candidate, rival: Candidate, goal: SweepGoal) -> Literal["
     own, other = leader.sample.values[goal.metric], rival.sample.values[goal.metric]
     sign, margin = _sign(goal), MARGIN * abs(leader.cost)
     worse_by = mean_of([sign * (other[k] - own[k]) for k in own.keys() & other.keys()])
-    if worse_by.value is None or worse_by.low is None or worse_by.high is None:
+    if worse_by.low is None or worse_by.high is None:
         return "unclear"
-    if worse_by.value > margin and worse_by.low > 0:
+    if rival.cost - leader.cost > margin and worse_by.low > 0:
         return "beaten"
     return "equal" if -margin <= worse_by.low and worse_by.high <= margin else "unclear"
 

@@ -34,11 +34,16 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
         return "nobody can win"
     if ruling.verdict == "tie":
         return f"{few(names)} tie, within {100 * MARGIN:g} %"
-    if ruling.verdict == "open":
-        return "one seed is too few to tell" if seeds == 1 else _why_open(ruling.contenders, bounds)
+    if ruling.verdict == "open" and seeds == 1:
+        return "one seed is too few to tell"
+    if ruling.verdict == "open" and len(names) > 1:
+        return _why_open(ruling.contenders, bounds)
     if ruling.runner_up is not None:
         return f"{names[0]} wins, {_lead(ruling, goal)} {ruling.runner_up.name}"
     is_by_bounds = goal.bounds and all(_misses_bound(x) for x in ranked if x.name != names[0])
+    if ruling.verdict == "open":
+        doubt = f"may meet {bounds}" if is_by_bounds else f"can win, but it may miss {bounds}"
+        return f"only {names[0]} {doubt}"
     return f"only {names[0]} meets {bounds}" if is_by_bounds else f"only {names[0]} can win"
 
 
@@ -57,11 +62,7 @@ def _lead(ruling: Ruling, goal: SweepGoal) -> str:
 def _why_open(contenders: Sequence[Candidate], bounds: str) -> str:
     best, *others = sorted(contenders, key=lambda x: x.cost)
     if best.state == "unclear":
-        return (
-            f"{best.name} is ahead, but may miss {bounds}"
-            if others
-            else f"only {best.name} may meet {bounds}"
-        )
+        return f"{best.name} is ahead, but may miss {bounds}"
     if all(x.cost == best.cost for x in others):
         return f"{few([x.name for x in (best, *others)])} are level, but not yet clearly"
     return f"{best.name} is ahead, but {few([x.name for x in others])} may be as good"

@@ -200,7 +200,7 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
             "sweeps",
             "SWEEP",
             "/dots?metric=all_transmissions&limit=50000",
-            "/decision?metric=all_transmissions",
+            "/decision",
             "/summary.csv",
             statuses=LIMITED,
         ),

@@ -27,9 +27,9 @@ from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.decision.decide import decide
 from engine.sweeps.forecast import foreseen_values
-from engine.sweeps.goal_checks import goal_of_metric
+from engine.sweeps.goal import load_goal
 from engine.sweeps.incomparable import incomparable_points
-from engine.sweeps.metrics import null_is_unhealed
+from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.reach import Reaches
 from engine.sweeps.student_t import TABLE
 from spark_batch.executor.play import Player
@@ -196,11 +196,12 @@ def simulate(document):
         "incomparable": incomparable_points(sweep, sweep.points),
     }
     decisions = {}
-    for name in sweep.metrics if sweep.compared else ():
+    choose = [x.columns[0].path for x in sweep.axes if any(c.path == sweep.compare for c in x.columns)]
+    for name in sweep.metrics if choose else ():
+        direction = "minimise" if declaration(name).better == "less" else "maximise"
+        goal = load_goal({direction: name, "choose": choose})
         with suppress(ScenarioError):  # the metric cannot compare these values
-            decisions[name] = decide(
-                sweep, goal_of_metric(sweep, name), lambda _: [columns(rows)]
-            ).model_dump()
+            decisions[name] = decide(sweep, goal, lambda _: [columns(rows)]).model_dump()
     return {"rows": rows, "summary": summary, "decisions": decisions}
 
 

@@ -214,7 +214,6 @@ def test_a_visitors_goal_is_answered_from_the_rows_and_changes_nothing(
     again = server.http.post("/api/sweeps", json=changed(goal=goal | {"choose": ["radio.loss"]}))
     assert (again.status_code, again.json()["id"]) == (200, id)
     answer = get(finished, "/decision", goal=json.dumps(goal)).json()
-    assert answer == get(finished, "/decision", metric="all_transmissions", axis="topology").json()
     cell = answer["cells"][0]
     assert (cell["label"], cell["reason"]) == ("loss 0 %", "Only five can win")
     assert "Four cannot win, because 3 of 3 runs failed." in cell["notes"]
@@ -335,7 +334,7 @@ def test_sweep_responses_conform_to_the_openapi_description(finished: tuple[Serv
     for path, methods in spec["paths"].items():
         if path.startswith("/api/sweeps") and "get" in methods:
             address = path.format(id=id, run=2)
-            response = server.http.get(address, params={"metric": "all_transmissions", "axis": "topology"})
+            response = server.http.get(address, params={"metric": "all_transmissions"})
             assert response.status_code == 200, address
             content = methods["get"]["responses"]["200"]["content"]
             assert response.headers["Content-Type"].split(";")[0] in content, address

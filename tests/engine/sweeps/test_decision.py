@@ -163,6 +163,44 @@ def test_variants_of_a_protocol_are_rivals_only_if_no_protocols_are_compared():
     assert (inner.reason, inner.edges) == ("Hello period 1 s wins, 89 % below hello period 0.5 s", [])
 
 
+def test_an_end_of_an_axis_is_marked_only_if_it_is_known_to_be_an_end_and_better():
+    def edges(row, *axes):
+        (cell,) = answer(row, axes, choose=[axis["path"] for axis in axes]).cells
+        return [(edge.path, edge.end) for edge in cell.edges]
+
+    hellos = {"path": "protocol.params.hello_s", "values": [0.5, 1, 2]}
+    assert edges(lambda k, j, n, hello: {"bytes": 2 + 2 * j - n}, THREE, NODES, hellos) == [
+        ("topology.n", "highest")
+    ]
+    radios = {"path": "radio", "values": [{"loss": 0.1}, {"loss": 0.3}, {}]}
+    assert edges(lambda k, j: {"bytes": 1 + j}, radios) == []
+
+
+def test_a_rival_with_a_better_mean_is_not_beaten_by_the_seeds_for_which_both_have_values():
+    def row(k, j):
+        cost = (1 if k < 5 else 10, 2 if k < 5 else None, 50)[j]
+        return {"bytes": cost, "delivery_ratio": 0.95 + WOBBLE[k % 5] / 100 if j == 1 else 1}
+
+    assert outcome(answer(row, bounds=[ENOUGH])) == ("open", ["PSVR", "Shen"])
+
+
+def test_the_only_contender_is_not_said_to_be_alone_in_meeting_a_bound_that_a_barred_choice_meets():
+    barred = {"bytes": 1, "warnings_by_kind": json.dumps({"protocol-check.neighbourhood": "Too short."})}
+    decision = answer(
+        lambda k, j: barred if j else {"bytes": 1, "delivery_ratio": 0.95 + WOBBLE[k % 5] / 100},
+        bounds=[ENOUGH],
+    )
+    assert decision.cells[0].reason == "Only PSVR can win, but it may miss the bound"
+
+
+def test_a_headline_promises_no_later_winner_if_no_cell_is_open():
+    decision = answer(
+        lambda k, flaps, j: {"bytes": 1 + (j == flaps), "delivery_ratio": flaps < 2}, [FLAPS, THREE]
+    )
+    assert [cell.verdict for cell in decision.cells] == ["tie", "tie", "nobody", "nobody"]
+    assert decision.headline == "Fewest bytes sent: none of the 4 cases has a clear winner"
+
+
 def test_a_cell_that_lacks_runs_or_has_one_seed_is_open():
     decision = answer(lambda k, n, j: None if (n, j, k) == (1, 2, 9) else {"bytes": 1 + j}, [NODES, THREE])
     assert [(x.verdict, x.needs_seeds) for x in decision.cells] == [("winner", False), ("open", False)]

@@ -6,7 +6,6 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep, sweep_id
-from engine.sweeps.goal_checks import goal_of_metric
 from engine.sweeps.growth import growth
 from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
 from tests.engine.support import document_of
@@ -77,15 +76,6 @@ def test_a_folder_accepts_every_goal_over_its_metrics_and_keeps_the_latest(tmp_p
         with_recorded_metrics(sweep_with(BYTES | {"minimise": "air_time_s"}), folder)
     (tmp_path / "goal.json").write_text("{")
     assert read_goal(folder) is None
-
-
-def test_without_a_goal_the_metric_and_the_compared_axis_make_one():
-    sweep = sweep_with(None, LEASES, compare="protocol.params.forget_s")
-    choose = {"bounds": [], "choose": ["protocol.params.lease_s"]}
-    assert goal_of_metric(sweep, "duplicates").plain == {"minimise": "duplicates", **choose}
-    assert goal_of_metric(sweep, "delivery_ratio").plain == {"maximise": "delivery_ratio", **choose}
-    with pytest.raises(ScenarioError, match="not an axis"):
-        goal_of_metric(sweep, "duplicates", "radio")
 
 
 def test_a_sweep_with_a_goal_grows_by_a_protocol_that_has_other_default_metrics():

@@ -36,6 +36,12 @@ def names_of(path, values):
             [{"name": "psvr"}, {"name": "psvr", "params": {"hello_s": 2}}, {"name": "not-loaded"}],
             ["PSVR", "PSVR, hello period 2 s", "not-loaded"],
         ),
+        (
+            "topology",
+            [{"kind": "explicit", "nodes": [{"id": str(k)} for k in range(n)]} for n in (50, 60)],
+            ["Network no. 1", "Network no. 2"],
+        ),
+        ("events", [[], [{"t": 1, "do": "restore-all"}] * 20], ["events []", "events no. 2"]),
     ],
 )
 def test_values_have_the_titles_and_units_of_the_forms(path, values, expected):

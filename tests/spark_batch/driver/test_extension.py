@@ -15,13 +15,16 @@ from pyarrow import fs
 
 import ringcast
 from backend.jobs import worker_process
+from backend.jobs.decisions import decision
 from engine.core.errors import ScenarioError
 from engine.registry import register
 from engine.sweeps import Folder, extension, load_sweep
+from engine.sweeps.folder import chunk_name
 from ringcast._sweep_rows import read_rows
 from spark_batch import data_frame
 from spark_batch.commands import sweep as sweep_command
 from spark_batch.driver import job, summary
+from spark_batch.executor.chunks import read_runs, to_parquet
 from spark_batch.executor.play import Player
 from spark_batch.spark import session as sessions
 from spark_batch.store.s3 import S3Files
@@ -49,6 +52,7 @@ DOCUMENT = {
     "method": "interpreted",
     "metrics": ["all_transmissions", "delivery_ratio"],
 }
+GOAL = json.dumps({"maximise": "delivery_ratio", "choose": ["radio.loss"]})
 
 
 def sweep(repetitions, **changes):
@@ -281,6 +285,27 @@ def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_ro
     play(Folder(tmp_path), sweep(2))
     assert f"{name} in {tmp_path} is damaged" in capsys.readouterr().err
     assert (len(set(simulated)), support.rows(Folder(tmp_path))) == (3, support.plain_loop(sweep(2)))
+
+
+def test_an_interrupted_extension_answers_a_goal_beside_the_plan_of_the_smaller_sweep(simulated, tmp_path):
+    play(out := Folder(tmp_path / "out"), sweep(2))
+    extension.extend(out, with_losses(2, 0, 0.2, 0.4), lambda: None)
+    assert decision(tmp_path, "out", GOAL).cells[0].reason == "Only 4 of 6 runs have finished"
+
+
+@pytest.mark.parametrize("repetitions", [1, 2])
+def test_a_folder_whose_rows_have_other_columns_is_refused_and_stays_readable(
+    simulated, tmp_path, repetitions
+):
+    play(out := Folder(tmp_path), sweep(1))
+    for number in list(out.chunks()):
+        (table,) = read_runs(out, [number])
+        out.write(chunk_name(number), to_parquet(table.drop_columns("titled_warnings"), out.origin))
+    before = {path: path.read_bytes() for path in tmp_path.rglob("*.parquet")}
+    with pytest.raises(ScenarioError, match=r"other columns \(titled_warnings\)"):
+        play(Folder(tmp_path), sweep(repetitions))
+    assert before == {path: path.read_bytes() for path in tmp_path.rglob("*.parquet")}
+    assert len(stored(out)) == 2
 
 
 def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlier_sweep(
