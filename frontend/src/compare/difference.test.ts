@@ -94,7 +94,7 @@ describe('the first difference', () => {
     expect(found(arrives, { causes: [subscribes, { t: 3.5 }] })).toBe(4)
     expect(found([9, 0, 0, 5, 0, 0, 5], { causes: [subscribes] })).toBe(6)
     expect(sameSoFar([{ ...observed('A', goesOn), spreading: true }, flooding])).toBe(
-      'A change of subscriptions is still spreading with A.',
+      'The routes of A are not up to date yet.',
     )
   })
 

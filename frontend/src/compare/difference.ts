@@ -43,7 +43,7 @@ export function sameSoFar(runs: readonly Observed[]): string {
   const measuring = runs.flatMap((run) => (run.measuring ? [run.title] : []))
   if (measuring.length) return `The links are still being measured with ${andList(measuring)}.`
   const spreading = runs.flatMap((run) => (run.spreading ? [run.title] : []))
-  if (spreading.length) return `A change of subscriptions is still spreading with ${andList(spreading)}.`
+  if (spreading.length) return `The routes of ${andList(spreading)} are not up to date yet.`
   if (!arePaired(runs))
     return 'The traffic starts at different times, so single publications are not compared.'
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
@@ -79,7 +79,7 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     const counted = (n = 0): string => (others.length ? plural(n, 'subscriber') : `${n} of ${expected}`)
     const who = runs.map(({ title }, k) => `${counted(reached[k])} with ${title}`)
     const early = runs.some((run) => phases(run).findLast((phase) => phase.t <= t)?.is === 'spreading')
-    const note = early ? ' A change of subscriptions was still spreading.' : ''
+    const note = early ? ' Routes were not up to date after a change of subscriptions.' : ''
     return { t, text: `The publication at ${timeText(t)} reached ${andList(who)}.${note}` }
   }
   return null

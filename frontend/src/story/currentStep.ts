@@ -54,7 +54,7 @@ function howWrong(scene: Scene, event: LatestEvent, layer: number): string {
     const isCut =
       !summary.stopwatch.more && commands.length === 1 && first?.link && changeOf(first) === 'fails'
     return wereRight
-      ? `${who} not noticed the ${isCut ? 'cut' : 'change'} yet.`
+      ? `${who} not noticed the ${isCut ? 'cut' : summary.stopwatch.more ? 'change of links' : 'change'} yet.`
       : `${who} a wrong list of neighbours.`
   }
   if (builds('tree')) return `${who} a wrong view of the tree.`

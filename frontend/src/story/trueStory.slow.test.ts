@@ -102,8 +102,8 @@ describe.each(['psvr', 'psvr2', 'flooding', 'shen'])('%s', (title) => {
 it.each(['psvr', 'psvr2', 'shen'])(
   '%s says that a subscription or an unsubscription is spreading',
   (title) => {
-    expect(wordsOf(title, 30, 44)).toEqual(['Subscription spreading', 'All correct'])
-    expect(wordsOf(title, 190, 191)).toEqual(['Unsubscription spreading'])
+    expect(wordsOf(title, 30, 44)).toEqual(['Routes not up to date', 'All correct'])
+    expect(wordsOf(title, 190, 191)).toEqual(['Routes not up to date'])
   },
 )
 

@@ -89,7 +89,7 @@ it('the headline is "All correct" only without any problem, and otherwise names 
       measuring: !(runs && f.measuring && parts.length > 1) || word === 'Measuring links',
       spreading:
         !(runs && !f.measuring && f.outlook?.state === 'promised') ||
-        word.endsWith('spreading') === isSpreading,
+        (word === 'Routes not up to date') === isSpreading,
       promise: !/Healing|Updating/.test(word) || f.outlook?.state === 'promised',
       hidden: !f.hunting || topic !== 'partitions',
     }

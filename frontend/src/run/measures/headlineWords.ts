@@ -64,11 +64,8 @@ const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
         : `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
       'unchecked',
     ),
-  spreading: (f) => ({
-    word: `${f.summary.stopwatch.cause?.spreads} spreading`,
-    detail: since(f),
-    glyph: 'learning',
-  }),
+  // An unsubscription need not spread: in PSVR, its entries only age.
+  spreading: (f) => ({ word: 'Routes not up to date', detail: since(f), glyph: 'learning' }),
   wrong: (f) => ({
     word: wordWhileWrong(f),
     detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : `${since(f)}${settled(f)}`,
