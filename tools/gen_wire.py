@@ -270,9 +270,7 @@ def generate() -> dict[Path, str]:
         ),
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
         WIRE / "secrets.gen.ts": declarations_ts("engine/documents/secret_fields.py", "SECRETS", secrets()),
-        WIRE / "titles.gen.ts": declarations_ts(
-            "engine/scenario/field_titles.py", "TITLES", field_titles()
-        ),
+        WIRE / "titles.gen.ts": declarations_ts("engine/scenario/field_titles.py", "TITLES", field_titles()),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }
 
