@@ -1,9 +1,10 @@
 /** Tests the headlines of unfinished sweeps, and of sweeps with two axes. */
 import { describe, expect, it } from 'vitest'
 import type { Decision } from '../wire/messages.gen'
+import { answer } from './answer'
 import { blocksOf } from './columns'
 import type { Dimension } from './dimensions'
-import { coverage, findingOf, verdictOf } from './finding'
+import { coverage, findingOf, provisional, verdictOf } from './finding'
 import type { Progress, Shown } from './finding'
 import { measureOf } from './measures'
 import type { Cell } from './results'
@@ -53,13 +54,18 @@ describe('the headline of a goal', () => {
     [{ state: 'pending', done: 12 }, 'No answer yet, after 12 of 48 runs'],
     [{ state: 'stopped', done: 12 }, 'No answer: stopped after 12 of 48 runs'],
   ] as const)('gives no final answer while the progress is %j', (change, headline) => {
-    expect(verdictOf(decision, { ...FINAL, ...change }).headline).toBe(headline)
+    expect(verdictOf(decision, { ...FINAL, ...change })).toEqual({
+      headline,
+      details: decision.notes,
+      open: false,
+    })
   })
 
   it('says which runs it covers while the summary lags behind', () => {
     const progress: Progress = { ...FINAL, state: 'pending', done: 18, covered: 4 }
-    const { details } = verdictOf(decision, progress)
-    expect(details).toEqual(['So far, from 4 of these runs: P wins.'])
+    expect(provisional(answer('P rises'), progress)?.details).toEqual([
+      'So far, from 4 of these runs: P rises.',
+    ])
     expect([coverage(progress, 4), coverage(progress, 18), coverage(FINAL, 48)]).toEqual([
       'The statistics and the table cover 4 runs.',
       'The statistics and the table cover 4 runs, but the dots cover 18 runs.',

@@ -199,7 +199,10 @@ export function readSweep(text: string): SweepDocument {
   if (typeof valueAt(protocol, 'name') !== 'string') throw new Error('base.protocol needs a name')
   if (!Array.isArray(events) || !events.every(isObject))
     throw new Error('base.events must be a list of commands')
-  if (!document.metrics.every(isText)) throw new Error('metrics must be a list of names')
+  const { repetitions, first_seed, metrics = [] } = value as Record<string, unknown>
+  for (const [name, given] of Object.entries({ repetitions, first_seed }))
+    if (typeof (given ?? 0) !== 'number') throw new Error(`${name} must be a number`)
+  if (!Array.isArray(metrics) || !metrics.every(isText)) throw new Error('metrics must be a list of names')
   return document
 }
 

@@ -129,7 +129,13 @@ it('runs the JSON text that it shows, and nothing while that text cannot be read
   const draft = copied([LOSS])
   draft.json.text = JSON.stringify({ base: BASE, axes: [], repetitions: 7 })
   expect([draft.runs, draft.ready]).toEqual([7, true])
-  for (const text of ['{"base": ', '{"base": {}}', JSON.stringify({ base: BASE, goal: { choose: 1 } })]) {
+  const mistyped = [
+    { goal: { choose: 1 } },
+    { repetitions: '10' },
+    { first_seed: '2' },
+    { metrics: 'bytes' },
+  ].map((fields) => JSON.stringify({ base: BASE, ...fields }))
+  for (const text of ['{"base": ', '{"base": {}}', ...mistyped]) {
     draft.json.text = text
     expect([draft.json.text, draft.ready]).toEqual([text, false])
   }
@@ -137,13 +143,26 @@ it('runs the JSON text that it shows, and nothing while that text cannot be read
   expect([JSON.parse(draft.json.text).repetitions, draft.ready]).toEqual([8, true])
 })
 
-it('survives a reload, with its title and with text that cannot be read', () => {
+function stubStorage(): void {
   const stored = new Map<string, string>()
   vi.stubGlobal('sessionStorage', {
     getItem: (key: string) => stored.get(key),
     setItem: (key: string, text: string) => stored.set(key, text),
     removeItem: (key: string) => stored.delete(key),
   })
+}
+
+it('the saved draft does not replace a copy that was opened after the reload', () => {
+  stubStorage()
+  saveDraft(copied([]))
+  const opened = copied([LOSS])
+  restoreDraft(opened)
+  vi.unstubAllGlobals()
+  expect(opened.axes).toEqual([LOSS])
+})
+
+it('survives a reload, with its title and with text that cannot be read', () => {
+  stubStorage()
   const [before, after] = [copied([LOSS]), new Draft()]
   before.name = 'Mine'
   before.addGoal()

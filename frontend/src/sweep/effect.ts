@@ -61,7 +61,7 @@ export function trend(line: readonly Cell[], measure: Measure, x: Dimension): An
       `${withInterval(cell, measure)} ${x.key === SIZE ? `with ${x.names[cell.xi]} nodes` : where(x, [cell.xi])}`,
   )
   const grows = x.key === SIZE && measure.counted && mean(first) > 0 && shapeOf(line, x) === 'rise'
-  const nodes = Number(x.values[last.xi]) / Number(x.values[first.xi])
+  const nodes = numberAt(x, last.xi) / numberAt(x, first.xi)
   const details = grows
     ? [`That is ${times(mean(last) / mean(first))} as many for ${times(nodes)} as many nodes.`]
     : []

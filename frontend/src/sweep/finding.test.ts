@@ -96,7 +96,15 @@ describe('two axes', () => {
 
   it('speaks of the whole sweep if the chart holds an axis fixed, and of the chart in the details', () => {
     const shown = { cells: [cell(0, 0, 4), cell(2, 0, 8)], measure: hops, x: degree, series: null, progress }
-    expect(findingOf({ ...shown, held: ['loss 0 %'], means: [4, 8, 9, 1] })).toMatchObject({
+    const [held, others] = [['loss 0 %'], [...shown.cells, cell(0, 0, 9)]]
+    const unhealed = { ...cell(2, 0, null), spread: { ...around(null, 0, 0), unhealed: 60 } }
+    expect(findingOf({ ...shown, held, whole: [...others, unhealed] }).headline).toContain(
+      '60 of 240 runs did not heal',
+    )
+    expect(findingOf({ ...shown, held, progress: { ...progress, truncated: true } }).headline).toContain(
+      'No final answer',
+    )
+    expect(findingOf({ ...shown, held, whole: [...others, cell(2, 0, 1)] })).toMatchObject({
       headline: 'Hops per delivery: the mean ranges from 1.00 to 9.00 across 4 settings',
       details: [
         'In this chart: Hops per delivery rise from 4.00 to 8.00 as mean degree grows from 8 to 30 (loss 0 %).',
@@ -129,6 +137,12 @@ describe('a single line', () => {
     const x = { ...degree, title: 'Speed', unit: 'm/s' }
     const shown = { cells: line(...means), measure: hops, x, series: null, facet: null }
     expect(findingOf({ ...shown, progress }).headline).toContain(text)
+  })
+
+  it('compares the growth with the number of nodes, also if labels count them', () => {
+    const axis = { path: 'topology.n', values: [10, 40], labels: ['10 nodes', '40 nodes'] }
+    const [x] = dimensionsOf([axis], () => ({ title: 'Nodes', unit: '' }))
+    expect(find(line(3, 6), hops, null, x)).toContain('That is 2× as many for 4× as many nodes')
   })
 
   it('is not called flat if its confidence intervals are wide', () =>

@@ -1,6 +1,6 @@
 /** Writes the headline over a chart: the answer to the sweep's question, as far as the confidence intervals give one. */
 import { capitalise, count, plural } from '../util/format'
-import { sortBy } from '../util/lists'
+import { sortBy, sumBy } from '../util/lists'
 import type { Decision } from '../wire/messages.gen'
 import { answer } from './answer'
 import type { Answer } from './answer'
@@ -39,25 +39,18 @@ export interface Shown {
   facet?: Dimension | null
   /** The values of the axes that the chart holds fixed, such as "loss 5 %". */
   held?: readonly string[]
-  /** The means of all points of the sweep, also of those that the chart does not show. */
-  means?: readonly number[]
+  /** The cells of all points of the sweep, if the chart shows only some of them. */
+  whole?: readonly Cell[]
   /** The reference, if the cells have relative values. */
   relative?: Relative | null
   progress: Progress
 }
 
-/** The runs that the means leave out because they did not heal. */
-const unhealedRuns = (cells: readonly Cell[]): number =>
-  cells.reduce((sum, { spread }) => sum + (spread.unhealed ?? 0), 0)
-
 /** Returns the engine's answer to a goal. The engine has counted failed runs against their choices. */
 export function verdictOf({ headline, notes, cells }: Decision, progress: Progress): Answer {
-  const found = {
-    headline,
-    details: notes,
-    open: cells.some(({ needs_seeds }) => needs_seeds),
-  }
-  return provisional(found, { ...progress, failed: 0 }) ?? found
+  const early = provisional(answer(headline), { ...progress, failed: 0 })
+  const open = !early && cells.some(({ needs_seeds }) => needs_seeds)
+  return { headline: early?.headline ?? headline, details: notes, open }
 }
 
 /**
@@ -65,37 +58,41 @@ export function verdictOf({ headline, notes, cells }: Decision, progress: Progre
  * runs; a provisional result appears only in the details.
  */
 export function findingOf(shown: Shown): Answer {
-  const found = shown.relative ? relativeAnswer(shown.cells, shown, shown.relative) : answerOf(shown)
-  const early = provisional(found, shown.progress)
+  const { cells, whole = cells, relative, progress } = shown
+  const found = relative ? relativeAnswer(cells, shown, relative, whole) : withHeld(answerOf(shown), shown)
+  const early = provisional(found, progress)
   if (early) return early
-  if (shown.relative?.isSample)
-    return instead(found, 'No final answer: too many runs to pair', 'From a sample')
-  const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
-  if (shown.progress.truncated && shown.cells.length < points)
-    return instead(found, 'No final answer: the chart lacks some points', 'Without them')
+  if (relative?.isSample) return instead(found, 'No final answer: too many runs to pair', 'From a sample')
+  if (progress.truncated)
+    return instead(found, 'No final answer: the summary lacks some points', 'Without them')
   const drawn = [shown.x, shown.series, shown.facet].filter((dim) => dim && dim.values.length > 1)
-  if (shown.means?.length && (shown.held?.length || drawn.length > 2))
-    return {
-      ...instead(withHeld(found, shown), rangeOf(shown.means, shown.measure), 'In this chart'),
-      open: found.open,
-    }
-  return withHeld(found, shown)
+  if (relative || (!shown.held?.length && drawn.length < 3)) return found
+  const { headline } = unhealedOf(whole, shown.measure) ?? rangeOf(whole, shown.measure)
+  return { ...instead(found, headline, 'In this chart'), open: found.open }
 }
 
-/** Words the means of a sweep that has more axes than a sentence about trends has room for. */
-function rangeOf(means: readonly number[], measure: Measure): string {
+/** Words the means of cells that have more axes than a sentence about trends has room for, or that have no order. */
+function rangeOf(cells: readonly Cell[], measure: Measure): Answer {
+  const name = capitalise(measure.title)
+  const means = cells.flatMap(({ spread }) => spread.mean ?? [])
+  if (!means.length) return answer(`${name}: ${measure.group === 'Healing' ? 'not' : 'nothing'} measured`)
   const [low, high] = [Math.min(...means), Math.max(...means)].map((mean) => formatMeasure(mean, measure))
   const range = low === high ? `is ${low}` : `ranges from ${low} to ${high}`
-  return `${capitalise(measure.title)}: the mean ${range} across ${plural(means.length, 'setting')}`
+  return answer(`${name}: the mean ${range} across ${plural(means.length, 'setting')}`)
+}
+
+/** Counts the runs that the means leave out because they did not heal, or returns null if there are none. */
+function unhealedOf(cells: readonly Cell[], { title }: Measure): Answer | null {
+  const unhealed = sumBy(cells, ({ spread }) => spread.unhealed ?? 0)
+  const runs = unhealed + sumBy(cells, ({ spread }) => spread.n)
+  return unhealed
+    ? answer(`${capitalise(title)}: ${count(unhealed)} of ${plural(runs, 'run')} did not heal`)
+    : null
 }
 
 /** Adds the values that the chart holds fixed to a headline. */
-function withHeld(found: Answer, shown: Shown): Answer {
-  // A relative answer already names the value on the axis of its reference.
-  const axis = shown.relative?.dim
-  const held = shown.held?.filter((name) => !axis?.values.some((_, at) => valueName(axis, at) === name))
-  return held?.length ? { ...found, headline: `${found.headline} (${held.join(', ')})` } : found
-}
+const withHeld = (found: Answer, { held }: Shown): Answer =>
+  held?.length ? { ...found, headline: `${found.headline} (${held.join(', ')})` } : found
 
 /** Returns another headline, with the headline that was `found` among the details. */
 export const instead = (found: Answer, headline: string, lead: string): Answer => ({
@@ -117,7 +114,6 @@ export function provisional(found: Answer, progress: Progress): Answer | null {
 
 /** Answers the sweep's question from the cells, regardless of whether all runs have finished. */
 function answerOf(shown: Shown): Answer {
-  const name = capitalise(shown.measure.title)
   // A third axis is held at its first value.
   const [asked, other, third] = [
     { dim: shown.x, at: (c: Cell) => c.xi },
@@ -127,11 +123,8 @@ function answerOf(shown: Shown): Answer {
   const answered = shown.cells.filter((c) => !third?.at(c))
   const why = obstacleOf(answered, asked?.dim, other?.dim)
   if (why) return answer(notComparable([shown.measure], [why]))
-  const unhealed = unhealedRuns(shown.cells)
-  if (unhealed) {
-    const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
-    return answer(`${name}: ${count(unhealed)} of ${plural(runs, 'run')} did not heal`)
-  }
+  const unhealed = unhealedOf(shown.cells, shown.measure)
+  if (unhealed) return unhealed
   const cells = shown.cells
     .map((c) => ({ ...c, si: asked?.at(c) ?? 0, xi: other?.at(c) ?? 0, fi: third?.at(c) ?? 0 }))
     .filter((c) => c.fi === 0)
@@ -156,7 +149,7 @@ function answerAlong(
   const name = capitalise(measure.title)
   const cells = all.filter(({ spread }) => spread.mean !== null)
   const [first] = cells
-  if (!first) return answer(`${name}: ${measure.group === 'Healing' ? 'not' : 'nothing'} measured`)
+  if (!first) return rangeOf(all, measure)
   if (measure.name === DELIVERY_RATIO && cells.every(({ spread }) => spread.min === 1))
     return everybodyReached(all)
   /** Appends the reach to the headline of an answer that keeps all points. */
@@ -165,15 +158,7 @@ function answerAlong(
     headline: found.headline + withReach(all, other ? [asked, other] : [asked], measure, line),
   })
   if (!asked) return stating(spreadOf(first, measure))
-  if (!other && (!asked.numeric || cells.length < 2))
-    return stating(
-      answer(
-        rangeOf(
-          cells.flatMap(({ spread }) => spread.mean ?? []),
-          measure,
-        ),
-      ),
-    )
+  if (!other && (!asked.numeric || cells.length < 2)) return stating(rangeOf(cells, measure))
   const line = sortBy(all, ({ si }) => numberAt(asked, si))
   if (!other) return stating(trend(turned(cells), measure, asked), line)
   const a = effectOf(turned(cells), asked, other, measure.counted ? 'them' : 'it')

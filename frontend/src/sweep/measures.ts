@@ -74,7 +74,9 @@ export function measureOf(
   others: readonly Protocol[] = [],
 ): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
-  const { family: members, title, ...rest } = DECLARED[family] ?? REMOVED[family] ?? UNKNOWN
+  // The name may come from an address, and every object has a member such as `constructor`.
+  const declared = [DECLARED, REMOVED].find((table) => Object.hasOwn(table, family))?.[family]
+  const { family: members, title, ...rest } = declared ?? UNKNOWN
   if (!members && member)
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)

@@ -53,7 +53,7 @@ export function relativeChart(rivals: readonly [Rival, Rival], metric: string, a
   )!
   const view = defaultView(asSweep({ base: {}, axes, compare: 'protocol' }), dims, [metric])
   const cells = cellsOf(relative.summary!, dims, view, 'protocol')
-  const { headline, open } = relativeAnswer(cells, { x: dims[0]!, series: null }, relative)
+  const { headline, open } = relativeAnswer(cells, { x: dims[0]! }, relative)
   return { headline, verdict: verdictOf(headline, open), spread: cells[1 - at]!.spread }
 }
 

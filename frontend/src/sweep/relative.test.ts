@@ -151,42 +151,42 @@ it('finished runs that the chart does not cover yet are not called unfinished', 
     'Of 6 pairs, the chart leaves out 5 in which a run has no value or awaits the chart’s next update.',
   ))
 
-it.each([
-  ['facet=topology.mean_degree', []],
-  ['series=topology.mean_degree', ['PSVR']],
-])('with a further axis, the headline gives the trend at its first value: %s', (hash, held) => {
-  const degrees = dimensionsOf([{ path: 'topology.mean_degree', values: [8, 16] }], () => ({
-    title: 'Mean degree',
-    unit: '',
-  }))
-  const three = [...degrees, ...dims]
-  const value = [15, 10, 11, 10, 30, 10, 5, 10].flatMap((v) => [v, v, v])
-  const run = value.map((_, k) => k)
-  const dots = {
-    run,
-    point: run.map((k) => Math.floor(k / SEEDS)),
-    seed: run.map((k) => k % SEEDS),
-    value,
-    of: 24,
-  }
-  const { view } = parseView(`${TREES}&${hash}`, FIRST, three, [METRIC])
-  const recorded = { measure: measureOf(METRIC), summary: summaryOfDots(dots, three, METRIC), dots }
-  const relative = relativeTo(view.relative!, recorded, three, 100)!
-  const dim = (key: string) => three.find((d) => d.key === key) ?? null
-  const { headline } = findingOf({
-    cells: cellsOf(relative.summary!, three, view, 'protocol'),
-    measure: relative.measure,
-    x: dim(view.x),
-    series: dim(view.series),
-    facet: dim(view.facet),
-    held,
-    relative,
-    progress: { state: 'final', runs: 24, done: 24, failed: 0, truncated: false },
-  })
-  expect(headline.replaceAll(/\.0+ %/g, ' %')).toBe(
-    `${NAME} Source trees: at mean degree 8, PSVR goes from +50 % to +10 % as the number of subscribers grows from 1 to 10`,
-  )
-})
+it.each(['facet=topology.mean_degree', 'series=topology.mean_degree', 'at.topology.mean_degree=0'])(
+  'with a further axis, the headline gives the range of the whole sweep: %s',
+  (hash) => {
+    const degrees = dimensionsOf([{ path: 'topology.mean_degree', values: [8, 16] }], () => ({
+      title: 'Mean degree',
+      unit: '',
+    }))
+    const three = [...degrees, ...dims]
+    const value = [15, 10, 11, 10, 30, 10, 5, 10].flatMap((v) => [v, v, v])
+    const run = value.map((_, k) => k)
+    const dots = {
+      run,
+      point: run.map((k) => Math.floor(k / SEEDS)),
+      seed: run.map((k) => k % SEEDS),
+      value,
+      of: 24,
+    }
+    const { view } = parseView(`${TREES}&${hash}`, FIRST, three, [METRIC])
+    const recorded = { measure: measureOf(METRIC), summary: summaryOfDots(dots, three, METRIC), dots }
+    const relative = relativeTo(view.relative!, recorded, three, 100)!
+    const dim = (key: string) => three.find((d) => d.key === key) ?? null
+    const { headline } = findingOf({
+      cells: cellsOf(relative.summary!, three, view, 'protocol'),
+      measure: relative.measure,
+      x: dim(view.x),
+      series: dim(view.series),
+      facet: dim(view.facet),
+      whole: cellsOf(relative.summary!, three, view, 'protocol', []),
+      relative,
+      progress: { state: 'final', runs: 24, done: 24, failed: 0, truncated: false },
+    })
+    expect(headline.replaceAll(/\.0+ %/g, ' %')).toBe(
+      `${NAME} Source trees: PSVR is between −50 % and +200 %`,
+    )
+  },
+)
 
 it('a point whose reference has the mean 0 is not drawn, and the headline gives its difference', () => {
   const { headline, spec, note } = chart(TREES, [[14, 15, 16], [0, 0, 0], ...RUNS.slice(2)])

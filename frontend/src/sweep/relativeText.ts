@@ -1,7 +1,7 @@
 /** Writes the headline and the notes of a chart whose values are relative to a reference. */
 import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
-import { answer, named, where, type Answer } from './answer'
+import { answer, named, type Answer } from './answer'
 import { numberAt, valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
 import { differenceText, mean, meanTexts } from './intervals'
@@ -25,14 +25,21 @@ function isOpen({ difference: { ci95_low: low, ci95_high: high } }: Comparison):
   return low === null || high === null || (low <= 0 && high >= 0 && low < high)
 }
 
-type Axes = { x: Dimension | null; series: Dimension | null; facet?: Dimension | null }
-
-/** Gives the values of the chart's rivals, and says at how many points their difference from the reference is unclear. */
-export function relativeAnswer(all: readonly Cell[], axes: Axes, relative: Relative): Answer {
+/**
+ * Gives the values of the rivals at `all` points of the sweep, and says at how many points their difference from the
+ * reference is unclear.
+ */
+export function relativeAnswer(
+  charted: readonly Cell[],
+  { x }: { x: Dimension | null },
+  relative: Relative,
+  all = charted,
+): Answer {
   const { measure, dim } = relative
   const name = capitalise(measure.title)
   const others = withoutReference(all, relative)
-  if (all.length && !others.length) return answer(`${name}: the chart shows only the reference`)
+  if (charted.length && !withoutReference(charted, relative).length)
+    return answer(`${name}: the chart shows only the reference`)
   const isUnhealed = others.some((cell) => comparisonOf(cell, relative).leavesOutUnhealed)
   const cells = others.filter((cell) => comparisonOf(cell, relative).difference.n)
   if (!cells.length)
@@ -45,7 +52,7 @@ export function relativeAnswer(all: readonly Cell[], axes: Axes, relative: Relat
   const isAgainstZero = (cell: Cell): boolean => comparisonOf(cell, relative).isAgainstZero
   const [drawn, undrawn] = [cells.filter((cell) => !isAgainstZero(cell)), cells.filter(isAgainstZero)]
   const values = [
-    drawn.length && percentages(drawn, all, axes, relative),
+    drawn.length && percentages(drawn, all, x, relative),
     undrawn.length && differences(undrawn, relative),
   ].filter(Boolean)
   const open = cells.filter((cell) => isOpen(comparisonOf(cell, relative))).length
@@ -84,13 +91,13 @@ function differences(cells: readonly Cell[], relative: Relative): string {
 }
 
 /**
- * Gives the means of each value on the reference's axis, with the digits of the chart and the table, which show `all`.
- * A trend along x is given at the first value of the chart's further axes, which the text names.
+ * Gives the means of each value on the reference's axis, with the digits of a table of `all`. It gives a trend if only x
+ * varies besides, and otherwise the range.
  */
 function percentages(
   cells: readonly Cell[],
   all: readonly Cell[],
-  { x, series, facet }: Axes,
+  x: Dimension | null,
   relative: Relative,
 ): string {
   const { measure, dim } = relative
@@ -101,13 +108,14 @@ function percentages(
     return [signed, withMargin && margin, cell.biased ? '%*' : '%'].filter(Boolean).join(' ')
   }
   const rival = (cell: Cell): string => rivalOf(cell, relative)
-  const rivals = groupsOf(cells, rival)
-  const further = [series, facet].flatMap((d) => (d && d !== dim && d.values.length > 1 ? d : []))
-  const isFirst = ({ si, fi }: Cell): boolean => further.every((d) => (d === series ? si : fi) === 0)
-  const trends = rivals.map((own) => sortBy(own.filter(isFirst), ({ xi }) => (x ? numberAt(x, xi) : 0)))
+  const lines = groupsOf(cells, rival).map((own) => sortBy(own, ({ xi }) => (x ? numberAt(x, xi) : 0)))
   // A trend needs lines along x that have the same ends.
-  const isTrend = x?.numeric && x.values.length > 1 && trends.every((line) => line.length === x.values.length)
-  const lines = isTrend ? trends : rivals
+  const isTrend =
+    x?.numeric &&
+    x.key !== dim.key &&
+    x.values.length > 1 &&
+    all.length <= x.values.length * dim.values.length &&
+    lines.every((line) => line.length === x.values.length)
   function range(line: Cell[]): string {
     if (line.length === 1) return `is at ${text(line[0]!, true)}`
     return isTrend
@@ -119,10 +127,9 @@ function percentages(
   const along = isTrend
     ? ` as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
     : ''
-  const place = isTrend ? further.map((d) => `${where(d, [0])}, `).join('') : ''
-  return rivals.length > MOST_RIVALS
+  return lines.length > MOST_RIVALS
     ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
-    : place + andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
+    : andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
 }
 
 /** Defines the values of the chart. */

@@ -1,5 +1,5 @@
 /** Follows a sweep on the server, and holds its progress, its results, the chart's settings and the selected run. */
-import { ApiError, api, asProblem } from '../wire/api'
+import { ApiError, api, asProblem, isUnanswered } from '../wire/api'
 import type { Schema } from '../wire/schema'
 import type {
   Job,
@@ -19,6 +19,7 @@ import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
 import { asSweep, pathsOf, pointsOf } from './document'
 import type { Axis, SweepDocument } from './document'
+import { goalAlong, seedsForGoal } from './draftGoal'
 import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
@@ -26,6 +27,7 @@ import type { Progress } from './finding'
 import { cellAt } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
 import { metricOf } from './goal/goal'
+import { goalFragment } from './goal/goalUrl'
 import { shownGoal } from './goal/shownGoal'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { filledIn } from '../run/automatic'
@@ -171,6 +173,8 @@ export class Result {
       ? shownGoal(this.document, this.dims, this.view, this.recorded.measure)
       : null,
   )
+  /** The visitor's goal, as far as the revised question still has its choices. */
+  readonly ownGoal = $derived(goalAlong(this.view?.goal ?? null, this.draft.axes))
   /** The chosen cell of the winner map, which has the values that a chart holds fixed. */
   readonly cell = $derived(
     this.decisions.shown ? cellAt(this.decisions.shown, this.view?.fixed ?? {}) : undefined,
@@ -194,10 +198,11 @@ export class Result {
     const stage = complete ? 'final' : stopped ? 'stopped' : 'pending'
     return { state: stage, runs, done: Math.max(done, covered), failed, truncated, covered }
   })
-  /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. */
+  /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. A goal may need more. */
   readonly moreSeeds = $derived.by(() => {
     const seeds = this.draft.document?.repetitions || 1
-    return seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds))
+    const needed = this.ownGoal ? seedsForGoal(this.ownGoal) : 0
+    return Math.max(needed, seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds)))
   })
   /** The runs that `addSeeds` would simulate, in words. */
   readonly moreRuns = $derived.by(() => {
@@ -248,9 +253,8 @@ export class Result {
     } catch (error) {
       if (this.closed) return
       this.missing = error instanceof ApiError && error.status === 404
-      const silent = error instanceof ApiError && (error.status === 0 || error.status >= 502)
-      this.offline = silent
-      if (!silent) this.problem = asProblem(error)
+      this.offline = isUnanswered(error)
+      if (!this.offline) this.problem = asProblem(error)
       else this.retryLater(() => void this.load())
     }
   }
@@ -277,8 +281,9 @@ export class Result {
         this.receive({ ...job, yours: this.job?.yours ?? job.yours })
       },
       waiting: ({ reason, isOutage }) => {
+        if (this.ended) return this.socket?.close()
         this.refusal = reason
-        this.offline = isOutage && !this.ended
+        this.offline = isOutage
       },
       deleted: () => {
         this.missing = true
@@ -449,7 +454,7 @@ export class Result {
    * the same axes. `axes` replace the stored axes. If only seeds or values are added, the server reuses the finished runs.
    */
   async startAgain(seeds?: number, axes?: Axis[]): Promise<void> {
-    const { document, draft, view, firstView, wanted } = this
+    const { document, draft, view, firstView, wanted, ownGoal } = this
     if (!document) return
     const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
     // The server may have the new sweep already, with another goal.
@@ -457,7 +462,9 @@ export class Result {
     const chart = new URLSearchParams(
       isSameChart && shown && firstView
         ? formatView(shown, firstView, this.dims, null, this.paper?.chart)
-        : draft.fragment,
+        : ownGoal
+          ? goalFragment(ownGoal)
+          : draft.fragment,
     )
     const metric = wanted ?? view?.metric
     if (draft.isRevised && metric) chart.set('y', metric)
@@ -483,6 +490,7 @@ export class Result {
   close(): void {
     this.closed = true
     this.runSession.release()
+    this.decisions.close()
     clearTimeout(this.timer)
     this.socket?.close()
     this.socket = null

@@ -194,9 +194,9 @@ export function cellsOf(
   dims: readonly Dimension[],
   view: View,
   compared: string | null = null,
+  held = fixedAxes(view, dims),
 ): Cell[] {
   const roles = rolesOf(view)
-  const held = fixedAxes(view, dims)
   const place = places(dims)
   const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
   const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)

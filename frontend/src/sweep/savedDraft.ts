@@ -13,10 +13,10 @@ export function saveDraft(draft: Draft): void {
   saveText(inTab, KEY, JSON.stringify({ document, chart, unfolded, typedName, typed: json.typed }))
 }
 
-/** Restores the saved draft as a copy, because the run that it came from may not be open. */
+/** Restores the saved draft as a copy, because its run may not be open. A draft that is being edited is newer, and stays. */
 export function restoreDraft(draft: Draft): void {
   const saved = readJson(inTab, KEY)
-  if (!isObject(saved)) return
+  if (draft.editing || !isObject(saved)) return
   const { document, chart, unfolded, typedName, typed } = saved
   try {
     draft.copyDocument(readSweep(JSON.stringify(document)), 'Your draft from before the reload')

@@ -80,6 +80,10 @@ const unreachable: Problem = {
   message: 'the server does not answer; try again in a moment',
 }
 
+/** Returns whether a request failed because the server is away or busy, so that it may succeed later. */
+export const isUnanswered = (error: unknown): boolean =>
+  error instanceof ApiError && (error.status === 0 || error.status >= 502)
+
 function isProblem(value: unknown): value is ErrorBody {
   const error = typeof value === 'object' && value !== null && 'error' in value ? value.error : null
   return (

@@ -1,6 +1,7 @@
 /** Asks the server for the verdicts on the goal that a result shows. */
-import { asProblem } from '../../wire/api'
+import { asProblem, isUnanswered } from '../../wire/api'
 import type { Decision, Problem, SweepGoal } from '../../wire/messages.gen'
+import { backOffMs } from '../../wire/reconnecting'
 import { sweepsApi } from '../api'
 
 export class Decisions {
@@ -22,7 +23,8 @@ export class Decisions {
     await this.retry()
   }
 
-  async retry(): Promise<void> {
+  /** Sends the latest request again, and repeats it while the server is away. */
+  async retry(tries = 0): Promise<void> {
     this.request?.abort()
     const { signal } = (this.request = new AbortController())
     let [shown, problem]: [Decision | null, Problem | null] = [null, null]
@@ -31,7 +33,13 @@ export class Decisions {
       if (this.asked.query) shown = await sweepsApi.decision(this.id(), this.asked.query, signal)
     } catch (error) {
       problem = asProblem(error)
+      if (isUnanswered(error))
+        setTimeout(() => signal.aborted || void this.retry(tries + 1), backOffMs(tries))
     }
     if (!signal.aborted) [this.shown, this.problem, this.isLoading] = [shown, problem, false]
+  }
+
+  close(): void {
+    this.request?.abort()
   }
 }

@@ -23,6 +23,15 @@ test.each(['', 'many', '1_in_', 'Infinity'])('an address with the limit %j has n
   expect(parsed(`minimise=bytes&choose=protocol&at_most.healed_s=${limit}`)).toBeNull()
 })
 
+test.each([
+  ['constructor', 'constructor'],
+  ['toString.p95', 'p95'],
+  ['<b>x</b>', '<b>x</b>'],
+])('the unknown metric %j is worded as text', (name, title) => {
+  const [bound] = parsed(`minimise=bytes&at_most.${name}=1`)!.bounds
+  expect(boundText(bound!, measureOf(name))).toBe(`${title} ≤ 1`)
+})
+
 test('a bound is worded with all the digits of its limit', () => {
   expect(GOAL.bounds.slice(0, 2).map((bound) => boundText(bound, measureOf(bound.metric)))).toEqual([
     '99.9 % delivered',

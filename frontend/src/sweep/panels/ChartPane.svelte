@@ -4,22 +4,19 @@
   import { andList, plural, capitalise } from '../../util/format'
   import Popover from '../../ui/Popover.svelte'
   import { theme } from '../../util/theme.svelte'
-  import { answer, type Answer } from '../answer'
-  import { rangeText } from '../automatic'
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
-  import { colorsOf, valueName } from '../dimensions'
+  import { colorsOf } from '../dimensions'
   import { answerOf, captionOf, mapFinding } from '../failures/words'
-  import { biasNote, caption, coverage, findingOf, provisional, verdictOf } from '../finding'
+  import { biasNote, caption, coverage } from '../finding'
   import { boundText } from '../goal/goal'
   import type { Paint } from '../goal/paint.svelte'
   import WinnerPane from '../goal/WinnerPane.svelte'
   import { splitAtNames } from '../headline'
-  import { notComparable } from '../incomparable'
   import { withoutBreaks } from '../measures'
   import { formula, unpaired } from '../relativeText'
   import type { Result } from '../result.svelte'
-  import { fixedAxes, obstacleOf } from '../results'
+  import { headlineOf, settingOf, whyEmpty } from '../resultText'
   import { unmeasuredNote } from '../unmeasured'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
@@ -37,45 +34,13 @@
   const subject = $derived(maps.protocolName ?? result.protocol?.title ?? 'the protocol')
   const { goal, decisions } = $derived(result)
   const isWinnerMap = $derived(view?.chart === 'winners')
-  const finding = $derived.by(() => {
-    if (map) return mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
-    if (goal) return decisions.shown ? verdictOf(decisions.shown, progress) : withoutVerdict()
-    const held = view ? fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1) : []
-    const points = relative || progress.truncated ? [] : (result.shownSummary?.points ?? [])
-    return findingOf({
-      cells,
-      measure,
-      ...shown,
-      progress,
-      held: held.map(({ dim, at }) => valueName(dim, at)),
-      means: points.flatMap(({ metrics }) => metrics[measure.name]?.mean ?? []),
-      relative,
-    })
-  })
-
-  /** Stands in for the verdict while it loads, or if the engine has refused the goal. */
-  function withoutVerdict(): Answer {
-    const { problem } = decisions
-    if (problem && isWinnerMap) return answer('This goal has no answer')
-    const why = obstacleOf(cells, ...(goal?.choose.map((key) => result.dim(key)) ?? []))
-    const found = answer(why ? notComparable([measure], [why]) : capitalise(measure.title))
-    return provisional(found, progress) ?? found
-  }
+  const finding = $derived(
+    map
+      ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
+      : headlineOf(result),
+  )
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
-  const base = $derived.by(() => {
-    const scenario = result.document?.base
-    if (!scenario) return ''
-    const { n } = scenario.topology
-    const varied = (...keys: string[]): boolean => result.dims.some((d) => keys.includes(d.key))
-    const size = typeof n === 'number' && !varied('topology', 'topology.n') ? plural(n, 'node') : ''
-    const name = varied('protocol') || !result.protocol ? '' : `protocol ${result.protocol.title}`
-    const network = varied('topology') || !scenario.name ? '' : `based on the run “${scenario.name}”`
-    const warmups = result.summary?.automatic?.['warmup_s'] ?? [scenario.warmup_s]
-    const warmup =
-      warmups.some(Boolean) && !varied('warmup_s') ? `after a warm-up of ${rangeText(warmups, 's')}` : ''
-    const repeated = seeds && `${plural(seeds, 'seed')} per point`
-    return [network, size, name, warmup, repeated].filter(Boolean).join(', ')
-  })
+  const base = $derived(settingOf(result, seeds))
   const drawn = $derived(view?.dots ? dots : null)
   const averaged = $derived(relative ? formula(relative) : averaging(measure, cells, seeds))
   const under = $derived(
@@ -126,31 +91,10 @@
     const colors = colorsOf(dim, result.document.base.protocol.name, theme.name)
     return splitAtNames(finding.headline, dim.names).map(({ text, at }) => ({ text, color: colors[at] }))
   })
-
-  /** The title and the text that stand in for the chart while no run is finished. */
-  function whyEmpty(): string[] {
-    const later = 'The chart appears with the first runs.'
-    if (!job) return ['Loading the sweep']
-    const { state, reason, doing, done, outdated, yours } = job
-    if (state === 'failed')
-      return [
-        'There are no results',
-        capitalise(reason ?? 'The sweep failed before its first run was finished.'),
-      ]
-    if (state === 'cancelled')
-      return [
-        'Cancelled before the first run was finished',
-        outdated || !yours ? '' : 'You can resume it at any time.',
-      ]
-    if (state === 'queued') return ['Waiting for its turn', reason ?? later]
-    return doing && !done
-      ? [capitalise(doing), later]
-      : ['Simulating the first runs', 'The chart grows as they finish.']
-  }
 </script>
 
 {#if isEmpty}
-  <h1 class="page-title">{whyEmpty()[0]}</h1>
+  <h1 class="page-title">{whyEmpty(job)[0]}</h1>
 {:else}
   <h1 class="page-title" data-testid="finding">
     {#each headline as { text, color }, i (i)}<span style:color>{withoutBreaks(text)}</span>{/each}
@@ -196,7 +140,7 @@
         <circle cx="140" cy="40" r="3" /><circle cx="190" cy="46" r="3" />
       </g>
     </svg>
-    <p class="lead">{whyEmpty()[1]}</p>
+    <p class="lead">{whyEmpty(job)[1]}</p>
   </div>
 {:else if isWinnerMap}
   {#if result.addressNote}<p class="help">{result.addressNote}</p>{/if}
