@@ -14,7 +14,7 @@ from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.declare import ProtocolSpec
+from engine.core.declare import ProtocolSpec, fields
 from engine.core.errors import OutsideSubset
 from engine.core.source import names_read, reachable
 
@@ -49,6 +49,7 @@ SENDING = frozenset(["broadcast", "unicast", "send", "after", "deliver"])
 EXACT = frozenset(["ceil", "copysign", "fabs", "floor", "isfinite", "isinf", "isnan", "sqrt", "trunc"])
 """Functions of `math` that give the same bits with every library."""
 BUILTINS = frozenset(["range", "len", "min", "max", "abs", "int", "float", "bool", "round", "divmod"])
+_REQUEST_FIELDS = {"subscribe": 1, "unsubscribe": 1, "publish": 2}
 
 
 def rules(spec: ProtocolSpec) -> list[Callable[..., Any]]:
@@ -78,8 +79,16 @@ def sends(rule: Callable[..., Any]) -> bool:
 
 
 def check(spec: ProtocolSpec) -> None:
-    """Check that the protocol's rules can be compiled; raise OutsideSubset otherwise."""
-    if violations := _outside(rules(spec)):
+    """Check that the protocol's rules and requests can be compiled; raise OutsideSubset otherwise."""
+    violations = _outside(rules(spec))
+    # The event loop makes a request from a step, and knows no defaults of further fields.
+    violations += [
+        f"{m.type.__name__}.{field.name}: is a further field of a request; set that value in the rule"
+        for m in spec.requests
+        if m.name in _REQUEST_FIELDS
+        for field in fields(m.type)[_REQUEST_FIELDS[m.name] :]
+    ]
+    if violations:
         raise OutsideSubset(spec.name, violations)
 
 

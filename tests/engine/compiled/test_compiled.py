@@ -2,14 +2,18 @@
 
 import math
 from collections.abc import Callable
-from typing import Any
+from dataclasses import replace
+from typing import Any, NamedTuple
 
 import numpy as np
 import pytest
 
-from engine.compiled import kernel
+from engine.compiled import kernel, subset
 from engine.compiled.kernel import IS_HEAP
+from engine.core.declare import Message
 from engine.core.errors import OutsideSubset, ProtocolBug
+from engine.layers.application import Publish
+from engine.protocols.flooding import FLOOD, FLOODING
 from engine.registry import PROTOCOLS
 from engine.run import views
 from engine.run.report import run_report
@@ -117,6 +121,20 @@ def test_compiled_engine_refuses_a_rule_that_is_a_closure_and_names_it(
     monkeypatch.setitem(PROTOCOLS, "made-up", odd.with_timer(closure()))
     with pytest.raises(OutsideSubset, match=r"closure\.<locals>\.rule: not a function at module level"):
         Run(load_scenario(document("made-up")), engine="compiled")
+
+
+class PublishWithHops(NamedTuple):
+    channel: int
+    publication: int
+    hops: int = 7
+
+
+def test_compiled_engine_refuses_a_request_whose_default_it_would_lose() -> None:
+    request = Message(PublishWithHops, "publish", "local", "The application publishes.")
+    layer = replace(FLOOD, on={PublishWithHops if m is Publish else m: rule for m, rule in FLOOD.on.items()})
+    spec = replace(FLOODING, layers=(FLOODING.layers[0], layer), requests=(*FLOODING.requests[:2], request))
+    with pytest.raises(OutsideSubset, match=r"PublishWithHops\.hops: is a further field of a request"):
+        subset.check(spec)
 
 
 @pytest.mark.parametrize("rule", [lists], ids=lambda f: f.__name__)
