@@ -86,7 +86,7 @@ def _timed_loop() -> Iterator[list[float]]:
     """Yield a list that gets the CPU seconds of each call of the compiled loop."""
     from engine.compiled.simulator import CompiledSimulator  # with numba, which --help does not need
 
-    seconds, advance = list[float](), CompiledSimulator._advance
+    seconds, advance = list[float](), CompiledSimulator.call_loop
 
     def timed(sim: CompiledSimulator, until: float, sample_until: float) -> int:
         begin = time.thread_time()
@@ -94,7 +94,7 @@ def _timed_loop() -> Iterator[list[float]]:
         seconds.append(time.thread_time() - begin)
         return reason
 
-    with patch.object(CompiledSimulator, "_advance", timed):
+    with patch.object(CompiledSimulator, "call_loop", timed):
         yield seconds
 
 
