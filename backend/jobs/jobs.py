@@ -320,8 +320,8 @@ class Jobs:
     async def delete(self, id: str) -> None:
         """Delete a sweep and its results. Raises Refusal if they stay on disk."""
         job = await self.cancel(id)
-        if self.all.pop(id, None) is None:  # another request has deleted it meanwhile
-            return
+        if self.all.pop(id, None) is None:
+            raise unknown_sweep(id)
         job.deleted = True
         try:
             await self._remove(id)

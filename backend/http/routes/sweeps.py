@@ -172,12 +172,11 @@ async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
     return server.jobs.describe(await server.jobs.resume(id), visitor)
 
 
-@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 503))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 503))
 async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
-    """Delete a sweep and its results. It is no error if the sweep is gone already."""
-    if id in server.jobs.all:
-        server.jobs.check_owner(id, visitor)
-        await server.jobs.delete(id)
+    """Delete a sweep and its results."""
+    server.jobs.check_owner(id, visitor)
+    await server.jobs.delete(id)
     return SweepGone(id=id)
 
 

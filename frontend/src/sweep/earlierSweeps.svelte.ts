@@ -1,5 +1,5 @@
 /** Holds the list of the server's sweeps for the start page. */
-import { asProblem } from '../wire/api'
+import { ApiError, asProblem } from '../wire/api'
 import type { Job, Problem } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { hasEnded } from './progressSocket'
@@ -31,9 +31,13 @@ export class EarlierSweeps {
   async remove(id: string): Promise<void> {
     try {
       await sweepsApi.remove(id)
-      await this.load()
     } catch (error) {
-      this.problem = asProblem(error)
+      const isGone = error instanceof ApiError && error.status === 404
+      if (!isGone) {
+        this.problem = asProblem(error)
+        return
+      }
     }
+    await this.load()
   }
 }

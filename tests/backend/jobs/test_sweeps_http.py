@@ -375,7 +375,7 @@ def test_unknown_sweeps_and_runs_give_404_and_invalid_parameters_give_422(
         assert refused(server.http.get(f"/api/sweeps/nothing{path}"), 404)["path"] == "sweep"
     for path in ("cancel", "resume"):
         assert refused(server.http.post(f"/api/sweeps/nothing/{path}"), 404)["path"] == "sweep"
-    assert server.http.delete("/api/sweeps/nothing").json() == {"id": "nothing"}
+    assert refused(server.http.delete("/api/sweeps/nothing"), 404)["path"] == "sweep"
     for run in (18, -1, 10**30):
         for what in ("", "/network"):
             assert refused(server.http.get(f"/api/sweeps/{id}/runs/{run}{what}"), 404)["path"] == "run"
