@@ -1,7 +1,8 @@
 """Reads a run's counters and state at the end of each interval of time, while the run is simulated."""
 
 from collections.abc import Collection, Iterable
-from math import ceil, inf
+from math import ceil
+from sys import float_info
 from typing import Any
 
 from engine.core.errors import ScenarioError
@@ -21,7 +22,7 @@ def interval_starts(end_s: float, interval_s: float) -> list[float]:
     Raises: ScenarioError
     """
     shortest_s, seconds = max(end_s / MOST_INTERVALS, 1e-6), builtin(interval_s)
-    if not isinstance(seconds, int | float) or not shortest_s <= seconds < inf:
+    if type(seconds) not in (int, float) or not shortest_s <= seconds <= float_info.max:
         allowed = f"a number of at least {shortest_s:g} seconds, for at most {MOST_INTERVALS:,} intervals"
         raise ScenarioError("interval_s", interval_s, allowed, "not a usable interval")
     count = max(1, ceil(round(end_s / seconds, 9)))

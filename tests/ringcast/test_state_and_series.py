@@ -159,7 +159,7 @@ def test_time_series_intervals_begin_at_round_numbers_of_seconds():
 @pytest.mark.parametrize(
     ("interval_s", "metrics", "path"),
     [
-        *((x, None, "interval_s") for x in (0, -1, 1e-5, float("nan"), float("inf"), "1s")),
+        *((x, None, "interval_s") for x in (0, -1, 1e-5, float("nan"), float("inf"), 10**400, True, "1s")),
         (1, ["healed_s"], "metrics[0]"),
         (1, ["bytes", "byte"], "metrics[1]"),
     ],

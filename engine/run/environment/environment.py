@@ -61,8 +61,8 @@ class Model(NamedTuple):
             gain = [silent[:v] + silent[v + 1 :] for v in range(len(silent))]
             medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
         elif (own := self.network.own) is not None:
-            gain = own.gain(self.network.ids, self.network.positions())
-            medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
+            gains = own.gain(self.network.ids, self.network.positions())
+            medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gains)
         else:
             peers, away = self.network.peers(), self.network.out_of_range
             if away:  # a client that is out of range disturbs no router either
