@@ -244,6 +244,10 @@ test.describe('a sweep', () => {
       expect(await violations(page)).toEqual([])
       await page.keyboard.press('Enter')
       await expect(page).toHaveURL(new RegExp(`${id}#.*at_least.delivery_ratio=0.9(&|$)`))
+      await page.goBack()
+      await expect(sentence).toContainText('95 % delivered')
+      await page.goForward()
+      await expect(sentence).toContainText('90 % delivered')
       await page.reload()
       await button('Open 2 rivals side by side').click()
       await live(page)
@@ -269,6 +273,19 @@ test.describe('a sweep', () => {
       await expect(explanation.getByRole('heading')).toBeInViewport()
       await button('Lines').click()
       await expect(page.getByTestId('sweep-chart')).toBeVisible()
+    })
+
+    await test.step('a phone folds a warning into one line', async () => {
+      const warnings = [{ kind: 'limit', runs: 1, points: 1, message: 'Raise it.', text: 'Raise it.' }]
+      await page.route('**/summary', async (route) =>
+        route.fulfill({ json: { ...(await (await route.fetch()).json()), warnings } }),
+      )
+      await page.reload()
+      const line = page.getByText('A warning in 1 run')
+      await expect(line).toBeVisible()
+      await expect(page.getByTestId('sweep-warnings')).toBeHidden()
+      await line.click()
+      await expect(page.getByTestId('sweep-warnings')).toBeVisible()
     })
   })
 
@@ -502,8 +519,8 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: '12 seeds' }).click()
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('13')
     await page.keyboard.press('Enter')
-    await expect(page.getByText('The finished runs will be reused.')).toBeVisible()
-    await page.getByRole('button', { name: 'Run 26 runs' }).click()
+    await expect(page.getByText('24 finished runs kept')).toBeVisible()
+    await page.getByRole('button', { name: 'Run 2 more runs' }).click()
     await expect(page.getByTestId('sweep-done')).toHaveText('26 of 26 runs', { timeout: 200_000 })
     expect(await stored()).toEqual({ ...before, repetitions: 13 })
   })

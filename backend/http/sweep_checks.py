@@ -27,9 +27,9 @@ def checked_and_sized(body: Body, settings: Settings) -> tuple[Submission, Sweep
     return Submission.of(sweep), estimate.without_samples(sweep, settings.master)
 
 
-def sampled(submission: Submission, master: str, warm: bool) -> SweepEstimate:
+def sampled(submission: Submission, master: str, warm: bool, kept_runs: int) -> SweepEstimate:
     """Estimate a sweep from sample runs, and free their memory."""
-    answer = estimate.estimate(submission.sweep(), master, warm)
+    answer = estimate.estimate(submission.sweep(), master, warm, kept_runs=kept_runs)
     gc.collect()  # a run is full of reference cycles
     return answer
 

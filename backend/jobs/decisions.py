@@ -31,7 +31,4 @@ def decision(root: Path, id: str, text: str | None) -> Decision:
         plan = None if earlier_files(folder) else finished_chunks(folder)[0]
         return (columns for _, columns in stored_rows(folder, plan).by_point(names))
 
-    try:
-        return decide(sweep, goal, read)
-    except FileNotFoundError:  # a growing sweep has just deleted its earlier rows, which its chunks have too
-        return decide(sweep, goal, read)
+    return decide(sweep, goal, read)

@@ -36,18 +36,21 @@ def method_of(sweep: Sweep) -> tuple[str, list[str]]:
     return ("interpreted" if len(interpreted) == len(sweep.protocols) else "compiled"), interpreted
 
 
-def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> SweepEstimate:
+def estimate(
+    sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S, kept_runs: int = 0
+) -> SweepEstimate:
     """Estimate the sweep's duration and size by simulating a few sample runs, for `max_s` seconds in total.
 
     `master` is the URL of the Spark master. `warm` means that the batch process is running, so its start takes no time.
+    `kept_runs` need not be simulated.
     """
     method, interpreted = method_of(sweep)
     samples = sample_runs(sweep, max_s, time.perf_counter)
     if sweep.method == "auto":
         method = "compiled" if any(sample.method == "compiled" for sample in samples) else "interpreted"
-    seconds = None
+    seconds, missing = None, sweep.runs - kept_runs
     if (run_s := mean_seconds(samples)) is not None:
-        seconds = run_s * sweep.runs / min(workers_of(master), sweep.runs)
+        seconds = run_s * missing / min(workers_of(master), missing or 1)
         # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
     of_samples = (warning for sample in samples for warning in sample.warnings)

@@ -59,12 +59,14 @@ def first_included(root: Path, ids: list[str], submission: Submission) -> str | 
     return None
 
 
-def copy_rows(root: Path, source: str, target: str) -> None:
-    """Give a sweep the finished runs of a sweep that it includes. Runs that cannot be copied are simulated again."""
+def copy_rows(root: Path, source: str, target: str) -> bool:
+    """Give a sweep the finished runs of a sweep that it includes. Return False if some must be simulated again."""
     try:
         extension.copy_rows(Folder(root / source), Folder(root / target))
     except (OSError, ScenarioError) as error:
         log.warning("sweep %s cannot reuse all runs of sweep %s: %s", target, source, error)
+        return False
+    return True
 
 
 def id_with_engine(document_id: str) -> str:

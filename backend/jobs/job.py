@@ -25,6 +25,7 @@ class SweepJob:
         self.per_s: float | None = None
         self.left_s: float | None = None
         self.doing: str | None = None
+        self.kept_runs = 0  # copied from a smaller sweep; a restarted server does not know them
         self.started_at = 0.0  # when the job was sent to the batch process, on the monotonic clock
         self.has_folder = True
         self.cancelling = False

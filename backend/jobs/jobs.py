@@ -197,6 +197,7 @@ class Jobs:
             points=entry.points,
             done=entry.done,
             failed=entry.failed,
+            kept_runs=job.kept_runs,
             per_s=job.per_s if running else None,
             left_s=job.left_s if running else None,
             doing=job.doing if running else None,
@@ -245,7 +246,9 @@ class Jobs:
             raise
         if smaller_sweep:
             with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
-                await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id)
+                finished = smaller_sweep.done
+                if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id):
+                    job.kept_runs = finished
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)
@@ -254,6 +257,10 @@ class Jobs:
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "queued")
         return job, True
+
+    async def kept_runs(self, sweep: Submission) -> int:
+        """Return how many finished runs the sweep would reuse if it were submitted."""
+        return smaller_sweep.done if (smaller_sweep := await self._included_in(sweep)) else 0
 
     async def _included_in(self, sweep: Submission) -> Entry | None:
         """Return a stored sweep whose runs `sweep` can reuse, because it differs at most by having fewer seeds or values.

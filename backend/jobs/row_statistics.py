@@ -1,6 +1,7 @@
 """Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import cached_property
 from itertools import chain, groupby
 from math import inf
@@ -37,13 +38,18 @@ class StoredRows:
         from backend.jobs import parquet
 
         names = list(dict.fromkeys(["point", "run", *COLUMNS, *metrics]))
+        earlier: list[tuple[Any, ...]] = []
+        # A job deletes the earlier rows once its chunks have them all, so the chunks are listed afterwards.
+        with suppress(FileNotFoundError):
+            if extension.earlier_files(self._folder):
+                earlier = list(self._earlier_rows(names[2:]))
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows: Iterable[tuple[Any, ...]] = (
             row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)
         )
         # After an interrupted extension, a run may be in a chunk, among the earlier rows, or in both places.
-        if extension.earlier_files(self._folder):
-            by_run = {row[1]: row for row in chain(self._earlier_rows(names[2:]), rows)}
+        if earlier:
+            by_run = {row[1]: row for row in chain(earlier, rows)}
             rows = (by_run[run] for run in sorted(by_run))
         # The rows are stored in order of their point, which is their first field. Each group is transposed into columns.
         for point, point_rows in groupby(rows, itemgetter(0)):

@@ -47,6 +47,9 @@ class Job(BaseModel):
     reason: str | None = Field(
         None, description="why it failed or was cancelled; while queued, what it waits for"
     )
+    kept_runs: int = Field(
+        default=0, description="runs copied from a smaller sweep, which `done` counts as the job reaches them"
+    )
     summary_version: int = Field(0, description="increases whenever GET …/summary has changed")
     yours: bool = Field(description="whether this browser may cancel, resume and delete it")
     engine: str = Field(ENGINE_VERSION, description="the engine version of its results")
@@ -63,6 +66,7 @@ class SweepEstimate(BaseModel):
     """What a sweep would take, estimated from a few of its runs."""
 
     runs: int
+    kept_runs: int = Field(default=0, description="of `runs`, those that this server has simulated already")
     points: int
     seconds: float | None = Field(description="rough estimate of the duration; null: unknown")
     disk_mb: float

@@ -1,13 +1,13 @@
 """Checks that a sweep can answer a goal."""
 
 from dataclasses import replace
-from math import ceil
+from math import ceil, inf
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of, plural
 from engine.run.measure.columns import alternatives
 from engine.sweeps.automatic import AutomaticTimes
-from engine.sweeps.goal import ONE_SIDED_Z, SweepGoal
+from engine.sweeps.goal import ONE_SIDED_Z, GoalBound, SweepGoal
 from engine.sweeps.grid import Sweep
 from engine.sweeps.incomparable import EXAMINED_POINTS, incomparable_points
 from engine.sweeps.metrics import declaration
@@ -23,7 +23,7 @@ def check_recorded(sweep: Sweep, metrics: dict[str, str]) -> None:
 
 
 def check_goal(sweep: Sweep, goal: SweepGoal) -> None:
-    """Raise ScenarioError unless the sweep has the goal's axes and metrics, and enough seeds for its shares."""
+    """Raise ScenarioError unless the sweep has the goal's axes and metrics, and can judge its bounds."""
     paths = [axis.columns[0].path for axis in sweep.axes]
     for k, path in enumerate(goal.choose):
         if path not in paths:
@@ -32,17 +32,37 @@ def check_goal(sweep: Sweep, goal: SweepGoal) -> None:
         if path in goal.choose[:k]:
             raise ScenarioError(f"goal.choose[{k}]", path, "each axis once", "axis given twice")
     check_recorded(sweep, goal.metrics)
-    # If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²).
-    square, seeds = ONE_SIDED_Z**2, sweep.repetitions
     for k, bound in enumerate(goal.bounds):
-        if bound.share is not None and bound.share > seeds / (seeds + square):
-            allowed = f"a share of at most {int(100 * seeds / (seeds + square)) / 100:g}"
-            if bound.share < 1:
-                allowed += f", or {ceil(square * bound.share / (1 - bound.share)):,} seeds"
-            problem = (
-                f"{plural(seeds, 'seed')} cannot show that {100 * bound.share:g} % of all runs keep a limit"
-            )
-            raise ScenarioError(f"goal.bounds[{k}].share", bound.share, allowed, problem)
+        _check_limit(sweep, bound, f"goal.bounds[{k}].at_{'least' if bound.at_most is None else 'most'}")
+        _check_share(sweep.repetitions, bound.share, f"goal.bounds[{k}].share")
+
+
+def _check_limit(sweep: Sweep, bound: GoalBound, path: str) -> None:
+    """Refuse a limit outside the range of its metric, because every run would keep it or none."""
+    metric = declaration(bound.metric)
+    is_percent = metric.unit == "%"
+    # A protocol's own metric may be negative.
+    lowest = -inf if metric.family in ("counter", "observed") else 0
+    highest = 1 if is_percent else inf
+    if lowest <= bound.limit <= highest:
+        return
+    limit = f"{100 * bound.limit if is_percent else bound.limit:,.10g} {metric.unit}".rstrip()
+    allowed = "0 to 100 % (in a document, 0 to 1)" if is_percent else "0 or more"
+    problem = f"a limit of {limit} is outside the range of “{Names(sweep).metric(bound.metric)}”"
+    raise ScenarioError(path, limit, allowed, problem)
+
+
+def _check_share(seeds: int, share: float | None, path: str) -> None:
+    """Refuse a share that the seeds cannot show, even if all runs keep the limit."""
+    # If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²).
+    square = ONE_SIDED_Z**2
+    if share is None or share <= (highest := seeds / (seeds + square)):
+        return
+    allowed, percent = f"a share of at most {int(100 * highest)} %", f"{100 * share:g} %"
+    if share < 1:
+        allowed += f", or {ceil(square * share / (1 - share)):,} seeds"
+    problem = f"{plural(seeds, 'seed')} cannot show that a bound holds in {percent} of the runs"
+    raise ScenarioError(path, percent, allowed, problem)
 
 
 def check_comparable(sweep: Sweep, goal: SweepGoal, times: AutomaticTimes | None = None) -> None:

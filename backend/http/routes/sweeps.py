@@ -92,9 +92,13 @@ async def estimate(server: Server, body: Unparsed, may_sweep: MaySweep) -> Sweep
     scheduler, sweep_availability = server.jobs.scheduler, await availability(server)
     if sweep_availability.refusal is None and may_sweep:
         scheduler.prepare(sweep)
+    kept_runs = await server.jobs.kept_runs(sweep)
     with suppress(OverLimit):
         master, warm = server.settings.master, scheduler.worker.ready
-        answer = await server.work.call(sweep_checks.sampled, sweep, master, warm, most_s=SAMPLES_S)
+        answer = await server.work.call(
+            sweep_checks.sampled, sweep, master, warm, kept_runs, most_s=SAMPLES_S
+        )
+    answer.kept_runs = kept_runs
     if warning := sweep_availability.refusal or sweep_availability.warning:
         answer.warnings.insert(0, warning)
     return answer

@@ -70,7 +70,7 @@ class DecisionCell(BaseModel):
     verdict: Verdict
     contenders: list[int] = Field(
         description="indices into `choices`, one for each `name`: the winner, those that tie, or those that may "
-        "still win, the leader first; empty for nobody"
+        "still win, the best mean first; empty for nobody"
     )
     margin: float | None = Field(
         description="the winner's mean ÷ the runner-up's mean − 1; null: no winner, no rival, or a mean of 0"

@@ -93,7 +93,8 @@ def rule(found: Sequence[Candidate], goal: SweepGoal, *, is_complete: bool) -> R
     rivals = [x for x in standing if x.name != leader.name]
     relations = {rival: _relation(leader, rival, goal) for rival in rivals}
     close = [rival for rival in rivals if relations[rival] != "beaten"]
-    contenders = _first_of_each_name([leader, *close])
+    # A rival that may miss a bound can have a better mean than the leader.
+    contenders = sorted(_first_of_each_name([leader, *close]), key=lambda x: x.cost)
     ranked = list(dict.fromkeys([*contenders, *standing, *out]))
     if not close:
         return Ruling("winner", contenders, ranked, rivals[0] if rivals else None)

@@ -60,7 +60,7 @@ def _lead(ruling: Ruling, goal: SweepGoal) -> str:
 
 
 def _why_open(contenders: Sequence[Candidate], bounds: str) -> str:
-    best, *others = sorted(contenders, key=lambda x: x.cost)
+    best, *others = contenders
     if best.state == "unclear":
         return f"{best.name} is ahead, but may miss {bounds}"
     if all(x.cost == best.cost for x in others):
@@ -94,7 +94,7 @@ def obstacle(candidate: Candidate, layout: Layout, goal: SweepGoal) -> str | Non
 
 def notes(ruling: Ruling, layout: Layout, goal: SweepGoal) -> Iterator[str]:
     """Yield what may have helped the leader, and why choices that look better or were not measured cannot win."""
-    leader = ruling.contenders[0] if ruling.contenders else None
+    leader = min(ruling.contenders, key=lambda x: x.state != "met", default=None)
     if ruling.verdict in ("winner", "tie"):
         for candidate in ruling.contenders[:MOST_NAMED]:
             if caveats := list(_caveats(candidate)):

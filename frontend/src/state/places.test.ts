@@ -34,6 +34,7 @@ const PLACES: Record<string, [Partial<Place>, Partial<Place>]> = {
   why: [{ why: 0 }, { from: '#watch.b' }],
   'sweep form': [{ sweep: { id: null } }, { run: 'z' }],
   sweep: [{ sweep: { id: 'abc' } }, { chart: 'run=3' }],
+  goal: [{ sweep: { id: 'abc' }, chart: 'minimise=bytes' }, { chart: 'chart=lines&minimise=bytes' }],
 }
 const NAMES = Object.keys(PLACES)
 const placeOf = (name: string, varied = false): Place => ({

@@ -60,12 +60,18 @@ export function isTooLong({ link, view }: Place, home: string): boolean {
   return withView(`${origin}${home}#${link}`, view).length > LONGEST_ADDRESS
 }
 
+/** Returns the settings of a sweep's chart that make its goal. Another goal is another question, unlike another chart. */
+const goalIn = (chart: string): string[][] =>
+  [...new URLSearchParams(chart)].filter(([key]) =>
+    /^(minimise|maximise|choose|at_(least|most)\..+)$/.test(key),
+  )
+
 /**
  * Returns a key that differs between two states if a user would call the change a navigation. Lessons, the introduction
  * and each edit start runs of their own, so those runs do not count.
  */
-function nameOf({ sweep, lesson, introduction, edited, run, why, drawing }: Place): string {
-  if (sweep) return JSON.stringify([sweep.id, drawing])
+function nameOf({ sweep, chart, lesson, introduction, edited, run, why, drawing }: Place): string {
+  if (sweep) return JSON.stringify([sweep.id, goalIn(chart), drawing])
   if (lesson && lesson !== 'all') return JSON.stringify([lesson.name, lesson.step, why, drawing])
   return JSON.stringify([introduction ? 'introduction' : edited ? 'edited' : run, lesson, why, drawing])
 }

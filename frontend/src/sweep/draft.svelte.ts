@@ -12,7 +12,7 @@ import { canonicalJson, isSameValue } from './compositeAxes'
 import { CONDITIONS, conditionPath } from './conditions'
 import { isZip, lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
 import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
-import { firstGoal, goalAlong, seedsForGoal } from './draftGoal'
+import { goalAlong } from './draftGoal'
 import { DraftText } from './draftText.svelte'
 import { failureAxisOf } from './failures/axis'
 import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
@@ -21,7 +21,6 @@ import { metricOf, withMetric } from './goal/goal'
 import { goalFragment } from './goal/goalUrl'
 import {
   ALL_TRANSMISSIONS,
-  DELIVERY_RATIO,
   measureOf,
   defaultMeasures,
   importantFirst,
@@ -185,13 +184,6 @@ export class Draft {
   readonly isRevised = $derived.by(
     () => this.revised !== null && (this.hasErrors || !isSameValue(this.document, this.revised.stored)),
   )
-  /** The server will reuse the runs of the revised sweep. */
-  readonly onlyAddsSeeds = $derived.by(() => {
-    if (!this.revised || !this.document) return false
-    const { stored } = this.revised
-    const { repetitions } = this.document
-    return repetitions > stored.repetitions && isSameValue(this.document, { ...stored, repetitions })
-  })
   /** The parts of the document on which its automatic values depend. It is text, so equal parts cause no new request. */
   readonly settings = $derived(
     this.base ? canonicalJson([this.base, this.axes, this.document?.first_seed]) : '',
@@ -340,22 +332,6 @@ export class Draft {
     if (this.compare !== null && !this.has(this.compare)) this.compare = null
     this.goal = goalAlong(this.goal, this.axes)
     delete this.errors[path]
-  }
-
-  /** Adds a goal: the best value of the chosen metric or else the fewest bytes, among the choices that deliver enough. */
-  addGoal(): void {
-    const delivers = this.protocol?.services.includes('publish') ?? false
-    // The best delivery ratio would make the bound on delivery pointless.
-    const metric = this.metrics.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
-    this.setGoal(firstGoal(this.axes, this.compare, measureOf(metric, this.protocol), delivers))
-  }
-
-  /** Changes the goal, whose metric comes first. The seeds rise to the number that it needs. */
-  setGoal(goal: SweepGoal | null): void {
-    this.goal = goal
-    if (!goal) return
-    if (metricOf(goal) !== this.measured[0]) this.lead(metricOf(goal))
-    this.repetitions = Math.max(this.repetitions ?? 0, seedsForGoal(goal))
   }
 
   /** Adds an axis or replaces the axis that has the same path, and rescales the parameters that depend on it. */

@@ -4,6 +4,7 @@ import { sweepsApi } from './api'
 import { asSweep, pathsOf } from './document'
 import { Draft } from './draft.svelte.js'
 import type { SweepField } from './fields'
+import { addGoal, setGoal } from './goal/editing'
 import { restoreDraft, saveDraft } from './savedDraft'
 
 it('a revised sweep keeps its title for more seeds, but not for another metric', () => {
@@ -165,7 +166,7 @@ it('survives a reload, with its title and with text that cannot be read', () => 
   stubStorage()
   const [before, after] = [copied([LOSS]), new Draft()]
   before.name = 'Mine'
-  before.addGoal()
+  addGoal(before)
   before.json.text = '{"half'
   saveDraft(before)
   restoreDraft(after)
@@ -194,10 +195,10 @@ it('keeps and edits the factor of a multiple', () => {
 
 it('gives a goal the seeds that it needs, and drops it with its choices', () => {
   const draft = copied([LOSS])
-  draft.addGoal()
+  addGoal(draft)
   const goal = { minimise: 'bytes', bounds: [], choose: [LOSS.path] }
   expect(draft.document).toMatchObject({ goal, repetitions: 10 })
-  draft.setGoal({ ...goal, bounds: [{ metric: 'healed_s', at_most: 15, share: 0.9 }] })
+  setGoal(draft, { ...goal, bounds: [{ metric: 'healed_s', at_most: 15, share: 0.9 }] })
   expect(draft.repetitions).toBe(25)
   expect(draft.fragment).toContain('at_most.healed_s=15')
   draft.remove(LOSS.path)

@@ -15,11 +15,9 @@ import type {
 import { sweepsApi } from './api'
 import { PAPER_CARDS } from './cards.gen'
 import type { DrawnChart, Exportable } from './charts/export'
-import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
-import { asSweep, pathsOf, pointsOf } from './document'
-import type { Axis, SweepDocument } from './document'
-import { goalAlong, seedsForGoal } from './draftGoal'
+import { asSweep } from './document'
+import type { SweepDocument } from './document'
 import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
@@ -27,7 +25,6 @@ import type { Progress } from './finding'
 import { cellAt } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
 import { metricOf } from './goal/goal'
-import { goalFragment } from './goal/goalUrl'
 import { shownGoal } from './goal/shownGoal'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { filledIn } from '../run/automatic'
@@ -40,6 +37,7 @@ import { backOffMs } from '../wire/reconnecting'
 import { hasEnded, ProgressSocket } from './progressSocket'
 import { parseView, formatView } from './chartUrl'
 import { relativeTo, type Measured } from './relative'
+import { Rerun } from './rerun.svelte'
 import { RunSession } from './runSession.svelte'
 import { worstRun } from './worst'
 
@@ -47,7 +45,6 @@ import { worstRun } from './worst'
 export const MOST_DOTS = 5000
 /** A relative chart computes its means from single runs, so it asks for as many runs as the server sends. */
 const MOST_PAIRED = 50_000
-const FEWEST_SEEDS = 12
 
 export class Result {
   job = $state.raw<Job | null>(null)
@@ -81,14 +78,14 @@ export class Result {
   readonly draft = new Draft()
   /** The metric that the question asks for, if the sweep has not recorded it. */
   wanted = $state<string | null>(null)
-  private starting = $state(false)
+  readonly rerun: Rerun = new Rerun(this)
   private protocols = $state.raw<Protocol[]>([])
   private schema = $state.raw<Schema | null>(null)
 
   private socket: ProgressSocket | null = null
   private tries = 0
   private timer: ReturnType<typeof setTimeout> | undefined
-  private closed = false
+  closed = false
   private summaryVersion = $state(-1)
   private fetching = false
   private dotsMetric = ''
@@ -173,14 +170,12 @@ export class Result {
       ? shownGoal(this.document, this.dims, this.view, this.recorded.measure)
       : null,
   )
-  /** The visitor's goal, as far as the revised question still has its choices. */
-  readonly ownGoal = $derived(goalAlong(this.view?.goal ?? null, this.draft.axes))
   /** The chosen cell of the winner map, which has the values that a chart holds fixed. */
   readonly cell = $derived(
     this.decisions.shown ? cellAt(this.decisions.shown, this.view?.fixed ?? {}) : undefined,
   )
   readonly hasMap = $derived((this.decisions.shown?.cells.length ?? 0) > 1)
-  private readonly firstView = $derived.by((): View | null => {
+  readonly firstView = $derived.by((): View | null => {
     const view = this.document && defaultView(this.document, this.dims, this.metrics)
     return view && this.maps.axis
       ? { ...view, chart: 'map', fixed: ownProtocol(this.dims, this.document?.base.protocol.name) }
@@ -198,20 +193,6 @@ export class Result {
     const stage = complete ? 'final' : stopped ? 'stopped' : 'pending'
     return { state: stage, runs, done: Math.max(done, covered), failed, truncated, covered }
   })
-  /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. A goal may need more. */
-  readonly moreSeeds = $derived.by(() => {
-    const seeds = this.draft.document?.repetitions || 1
-    const needed = this.ownGoal ? seedsForGoal(this.ownGoal) : 0
-    return Math.max(needed, seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds)))
-  })
-  /** The runs that `addSeeds` would simulate, in words. */
-  readonly moreRuns = $derived.by(() => {
-    const { draft, job } = this
-    const runs = pointsOf(draft.axes) * this.moreSeeds
-    const reuses = job && !job.outdated && (!draft.isRevised || draft.onlyAddsSeeds)
-    return reuses ? plural(runs - job.done, 'more run') : plural(runs, 'run')
-  })
-  readonly canStart = $derived(!this.starting && (!this.draft.isRevised || this.draft.ready))
 
   constructor(readonly id: string) {
     void this.load()
@@ -447,44 +428,6 @@ export class Result {
   async resume(): Promise<void> {
     await this.attempt(async () => this.receive(await sweepsApi.resume(this.id)))
     if (!this.ended) this.connect()
-  }
-
-  /**
-   * Starts the question as the sentence words it, by default with its seeds, and opens it with the same chart if it has
-   * the same axes. `axes` replace the stored axes. If only seeds or values are added, the server reuses the finished runs.
-   */
-  async startAgain(seeds?: number, axes?: Axis[]): Promise<void> {
-    const { document, draft, view, firstView, wanted, ownGoal } = this
-    if (!document) return
-    const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
-    // The server may have the new sweep already, with another goal.
-    const shown = view && { ...view, goal: view.goal ?? document.goal }
-    const chart = new URLSearchParams(
-      isSameChart && shown && firstView
-        ? formatView(shown, firstView, this.dims, null, this.paper?.chart)
-        : ownGoal
-          ? goalFragment(ownGoal)
-          : draft.fragment,
-    )
-    const metric = wanted ?? view?.metric
-    if (draft.isRevised && metric) chart.set('y', metric)
-    if (wanted && (view?.chart === 'map' || view?.chart === 'winners')) chart.set('chart', 'lines')
-    this.starting = true
-    await this.attempt(async () => {
-      const job = await (draft.isRevised
-        ? draft.start(seeds)
-        : sweepsApi.start({
-            ...document,
-            axes: axes ?? document.axes,
-            repetitions: seeds ?? document.repetitions,
-          }))
-      if (job && !this.closed) sweepPage.open(job.id, chart.toString())
-    })
-    this.starting = false
-  }
-
-  addSeeds(): Promise<void> {
-    return this.startAgain(this.moreSeeds)
   }
 
   close(): void {

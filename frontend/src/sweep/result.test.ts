@@ -42,6 +42,7 @@ async function opened(sockets = vi.fn<() => void>()): Promise<Result> {
 }
 
 afterEach(() => {
+  sweepPage.leave()
   vi.useRealTimers()
   vi.unstubAllGlobals()
   vi.restoreAllMocks()
@@ -50,10 +51,18 @@ afterEach(() => {
 it('the visitor’s goal gets the seeds that it needs, and survives a further axis', async () => {
   const result = await opened()
   result.setGoal(GOAL)
-  expect(result.moreSeeds).toBe(25)
+  expect(result.rerun.moreSeeds).toBe(25)
   result.draft.axes = [...result.draft.axes, { path: 'topology.n', values: [3, 4] }]
-  await result.addSeeds()
+  await result.rerun.addSeeds()
   expect(parseGoal(new URLSearchParams(sweepPage.chart))).toEqual(GOAL)
+})
+
+it('a further value counts only the runs that the server does not keep', async () => {
+  const { draft, rerun } = await opened()
+  draft.axes = [{ path: 'radio.loss', values: [0, 0.1, 0.2] }]
+  expect(rerun.moreRuns).toBe('')
+  draft.estimate = { kept_runs: 20 } as never
+  expect(rerun.moreRuns).toBe('40 more runs')
 })
 
 it('a finished sweep does not keep reconnecting', async () => {

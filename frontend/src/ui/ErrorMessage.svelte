@@ -11,7 +11,9 @@
   /** "Unknown node: nobody." */
   const message = $derived.by(() => {
     const text = capitalise(problem?.message ?? '')
-    const isNamed = value && value !== 'null' && value.length <= 40 && !text.includes(value)
+    // A sentence has a number with its unit without the quotation marks of JSON.
+    const said = value?.replace(/^"(-?\d.*)"$/, '$1')
+    const isNamed = value && value !== 'null' && value.length <= 40 && !text.includes(said)
     const short = isNamed ? `${text}: ${value}` : text
     return /[.!?]$/.test(short) ? short : `${short}.`
   })

@@ -527,7 +527,7 @@ export interface DecisionCell {
   /** names these values; empty if there are no such axes */
   label: string;
   verdict: 'winner' | 'tie' | 'nobody' | 'open';
-  /** indices into `choices`, one for each `name`: the winner, those that tie, or those that may still win, the leader first; empty for nobody */
+  /** indices into `choices`, one for each `name`: the winner, those that tie, or those that may still win, the best mean first; empty for nobody */
   contenders: number[];
   /** the winner's mean ÷ the runner-up's mean − 1; null: no winner, no rival, or a mean of 0 */
   margin: number | null;
@@ -1343,6 +1343,8 @@ export interface Job {
   queue_place: number | null;
   /** why it failed or was cancelled; while queued, what it waits for */
   reason: string | null;
+  /** runs copied from a smaller sweep, which `done` counts as the job reaches them */
+  kept_runs: number;
   /** increases whenever GET …/summary has changed */
   summary_version: number;
   /** whether this browser may cancel, resume and delete it */
@@ -3201,6 +3203,8 @@ export interface SweepDots {
 /** What a sweep would take, estimated from a few of its runs. */
 export interface SweepEstimate {
   runs: number;
+  /** of `runs`, those that this server has simulated already */
+  kept_runs: number;
   points: number;
   /** rough estimate of the duration; null: unknown */
   seconds: number | null;

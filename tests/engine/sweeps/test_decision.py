@@ -94,7 +94,7 @@ def test_paired_differences_decide_although_the_seeds_differ_far_more(means, noi
     ("ratios", "expected", "reason"),
     [
         ((0.93, 0.97, 0.99), ("winner", ["Shen"]), "Shen wins, 33 % below Flooding"),
-        ((0.951, 0.97, 0.99), ("open", ["Shen", "PSVR"]), "PSVR is ahead, but may miss the bound"),
+        ((0.951, 0.97, 0.99), ("open", ["PSVR", "Shen"]), "PSVR is ahead, but may miss the bound"),
         ((0.93, 0.93, 0.99), ("winner", ["Flooding"]), "Only Flooding meets the bound"),
         ((0.93, 0.93, 0.949), ("open", ["Flooding"]), "Only Flooding may meet the bound"),
         ((0.9, 0.93, 0.5), ("nobody", []), "Nobody meets the bound, but Shen comes closest"),
@@ -181,7 +181,7 @@ def test_a_rival_with_a_better_mean_is_not_beaten_by_the_seeds_for_which_both_ha
         cost = (1 if k < 5 else 10, 2 if k < 5 else None, 50)[j]
         return {"bytes": cost, "delivery_ratio": 0.95 + WOBBLE[k % 5] / 100 if j == 1 else 1}
 
-    assert outcome(answer(row, bounds=[ENOUGH])) == ("open", ["PSVR", "Shen"])
+    assert outcome(answer(row, bounds=[ENOUGH])) == ("open", ["Shen", "PSVR"])
 
 
 def test_the_only_contender_is_not_said_to_be_alone_in_meeting_a_bound_that_a_barred_choice_meets():

@@ -25,6 +25,10 @@ BYTES = {"minimise": "bytes", "choose": ["protocol"]}
 HEALS = {"metric": "healed_s", "at_most": 15, "share": 0.9}
 
 
+def bounded(metric: str, **limit: float) -> dict[str, Any]:
+    return BYTES | {"bounds": [{"metric": metric, **limit}]}
+
+
 def sweep_with(goal: dict[str, Any] | None, *axes: Any, **more: Any):
     base = document_of("psvr", {"kind": "line", "n": 4}, [], 5)
     document = {"version": 1, "base": base, "axes": list(axes) or [PROTOCOLS], "repetitions": 24, **more}
@@ -38,8 +42,11 @@ def sweep_with(goal: dict[str, Any] | None, *axes: Any, **more: Any):
         (BYTES | {"minimise": "messages"}, PROTOCOLS, "goal.minimise", "not recorded"),
         (BYTES | {"maximise": "bytes"}, PROTOCOLS, "goal", "either `minimise` or `maximise`"),
         (BYTES | {"bounds": [{"metric": "bytes"}]}, PROTOCOLS, "goal.bounds[0]", "either `at_most`"),
-        (BYTES | {"bounds": [HEALS]}, PROTOCOLS, "goal.bounds[0].share", "at most 0.89, or 25 seeds"),
+        (BYTES | {"bounds": [HEALS]}, PROTOCOLS, "goal.bounds[0].share", "at most 89 %, or 25 seeds"),
         (BYTES | {"bounds": [HEALS | {"share": 1}]}, PROTOCOLS, "goal.bounds[0].share", "cannot show"),
+        (bounded("delivery_ratio", at_least=1.5), PROTOCOLS, "goal.bounds[0].at_least", "150 % is outside"),
+        (bounded("delivery_ratio", at_most=-0.05), PROTOCOLS, "goal.bounds[0].at_most", "0 to 100 %"),
+        (bounded("delay_s", at_most=-1), PROTOCOLS, "goal.bounds[0].at_most", "0 or more"),
         (BYTES | {"choose": ["protocl"]}, PROTOCOLS, "goal.choose[0]", "did you mean 'protocol'"),
         (BYTES | {"choose": ["protocol"] * 2}, PROTOCOLS, "goal.choose[1]", "twice"),
         (BYTES | {"choose": ["protocol.params.forget_s"]}, LEASES, "goal.choose[0]", "its first path"),

@@ -293,6 +293,26 @@ def test_an_interrupted_extension_answers_a_goal_beside_the_plan_of_the_smaller_
     assert decision(tmp_path, "out", GOAL).cells[0].reason == "Only 4 of 6 runs have finished"
 
 
+def test_a_goal_is_answered_while_a_finished_extension_deletes_its_earlier_rows(
+    simulated, tmp_path, monkeypatch
+):
+    play(out := Folder(tmp_path / "out"), sweep(2))
+    expected, listed = decision(tmp_path, "out", GOAL), extension.earlier_files
+    extension.copy_rows(out, out)
+
+    def list_and_delete(folder):
+        names = listed(folder)
+        for name in names[:1]:
+            folder.remove(name)
+        return names
+
+    # Every listing names a file that is gone before it is read.
+    for k in range(6):
+        out.write(f"earlier-rows/2-{k:032x}.parquet", out.read(listed(out)[0]))
+    monkeypatch.setattr(extension, "earlier_files", list_and_delete)
+    assert decision(tmp_path, "out", GOAL) == expected
+
+
 @pytest.mark.parametrize("repetitions", [1, 2])
 def test_a_folder_whose_rows_have_other_columns_is_refused_and_stays_readable(
     simulated, tmp_path, repetitions
@@ -324,7 +344,11 @@ def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlie
         rows = server.http.get(f"/api/sweeps/{first}/rows.csv").text
         monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
         axes = [{"path": "radio.loss", "values": [0.2, 0.3, 0.4]}]
+        for changes, kept in (({"axes": axes}, 4), ({"first_seed": 8}, 0)):
+            estimate = server.http.post("/api/sweeps/estimate", json=DOCUMENT | {"repetitions": 3} | changes)
+            assert estimate.json()["kept_runs"] == kept
         extended, other = post(3, "b", axes=axes).json(), post(3, "b", first_seed=8).json()
+        assert (extended["kept_runs"], other["kept_runs"]) == (4, 0)
         assert post(4, "b").status_code == 503
         assert (extended["yours"], server.http.get(f"/api/sweeps/{first}/rows.csv").text) == (True, rows)
         assert (

@@ -75,8 +75,8 @@
         )}
         <button
           class="link"
-          disabled={!result.canStart}
-          onclick={() => void result.startAgain(undefined, extension.axes)}
+          disabled={!result.rerun.canStart}
+          onclick={() => void result.rerun.start(undefined, extension.axes)}
         >
           Also try {valueText(edge.path, extension.value)} ({plural(runs, 'more run')})
         </button>

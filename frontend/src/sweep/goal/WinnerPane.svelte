@@ -10,6 +10,7 @@
   import { legendOf } from './cells'
   import { metricOf } from './goal'
   import type { Paint } from './paint.svelte'
+  import { withTitles } from './refusal'
   import WinnerMap from './WinnerMap.svelte'
   import WinnerTable from './WinnerTable.svelte'
 
@@ -39,7 +40,13 @@
 
 {#if problem}
   <div class="figure stack" data-testid="goal-problem">
-    <ErrorMessage {problem} />
+    <ErrorMessage
+      problem={withTitles(
+        problem,
+        result.dims,
+        result.metrics.map((name) => result.measureOf(name)),
+      )}
+    />
     <p>
       Change the goal above, or <button class="link" onclick={() => void result.decisions.retry()}>
         try again

@@ -6,6 +6,7 @@
   import type { Draft } from '../draft.svelte'
   import { choosable } from '../draftGoal'
   import { titleOfPath } from '../fields'
+  import { addGoal, setGoal } from '../goal/editing'
   import GoalSentence from '../goal/GoalSentence.svelte'
   import { measuresOf, protocolsOnAxes } from '../measures'
 
@@ -15,8 +16,8 @@
 
   /** The button that was pressed is gone, so the first of the new buttons takes the focus. */
   async function toggle(): Promise<void> {
-    if (goal) draft.setGoal(null)
-    else draft.addGoal()
+    if (goal) setGoal(draft, null)
+    else addGoal(draft)
     await tick()
     root?.querySelector('button')?.focus()
   }
@@ -29,7 +30,7 @@
         {goal}
         dims={dimensionsOf(axes, (path) => titleOfPath(path, draft.fields), protocols)}
         measures={measuresOf(draft.protocol, draft.measurable, protocolsOnAxes(axes, protocols))}
-        onchange={(changed) => draft.setGoal(changed)}
+        onchange={(changed) => setGoal(draft, changed)}
       />
       <button class="icon" aria-label="Remove the goal" title="Remove the goal" onclick={toggle}>
         <Icon name="close" small />

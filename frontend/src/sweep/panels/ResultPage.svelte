@@ -27,7 +27,7 @@
   /** Opens a copy of the question, with its changes and the visitor's goal, in the full form or as JSON. */
   function edit(pane: Draft['unfolded']): void {
     if (!result.draft.document) return
-    const goal = result.ownGoal
+    const goal = result.rerun.ownGoal
     draft.copyDocument({ ...result.draft.document, ...(goal && { goal }) })
     draft.unfolded = pane
     sweepPage.open(null, 'form')

@@ -44,13 +44,10 @@
   <UntunedNote document={stored} />
   {#if draft.isRevised}
     <div class="changed">
-      <RunOffer {draft} onrun={() => void result.startAgain()}>
+      <RunOffer {draft} onrun={() => void result.rerun.start()}>
         <button class="outline" onclick={discard}>Discard changes</button>
       </RunOffer>
-      <p class="help">
-        The results below answer the question without your changes.
-        {#if draft.onlyAddsSeeds && !result.job?.outdated}The finished runs will be reused.{/if}
-      </p>
+      <p class="help">The results below answer the question without your changes.</p>
     </div>
   {/if}
 </div>

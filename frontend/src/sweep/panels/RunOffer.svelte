@@ -6,6 +6,7 @@
   import { asProblem } from '../../wire/api'
   import { pointsOf } from '../document'
   import type { Draft } from '../draft.svelte'
+  import { missingRuns } from '../rerun.svelte'
   import { writeNetwork } from '../writtenNetwork.svelte'
   import OtherNetworks from './OtherNetworks.svelte'
 
@@ -17,15 +18,23 @@
   }
   let { draft, onrun, children }: Props = $props()
   const { estimate } = $derived(draft)
+  const kept = $derived(estimate?.kept_runs ?? 0)
+  const label = $derived.by(() => {
+    // Only the server knows which runs of a revised sweep it keeps.
+    if (!draft.runs || (draft.isRevised && !estimate)) return 'Run'
+    return kept === draft.runs ? 'Show the results' : `Run ${missingRuns(draft.runs, kept)}`
+  })
   const cost = $derived.by(() => {
     const size = `${count(pointsOf(draft.axes))} × ${plural(draft.document?.repetitions ?? 0, 'seed')}`
     if (!estimate) return draft.ready && !draft.problem ? `${size}, estimating…` : size
+    if (kept === draft.runs) return `${size}. The server has all these runs.`
     const { method, workers, disk_mb, seconds } = estimate
     const disk = `${disk_mb < 1 ? 'under 1' : count(disk_mb)} MB`
     const time = seconds === null ? [] : [`about ${durationText(seconds)}`]
     const delays = method === 'compiled' ? 'Starting Spark and compiling' : 'Starting Spark'
     const extra = `${seconds === null ? '' : 'The estimate is rough. '}${delays} can add a minute or more.`
-    return `${[size, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')}. ${extra}`
+    const reused = kept ? [`${plural(kept, 'finished run')} kept`] : []
+    return `${[size, ...reused, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')}. ${extra}`
   })
   const hasUnfitNetwork = $derived(
     draft.axes.some(
@@ -53,7 +62,7 @@
       onclick={onrun}
     >
       {#if draft.starting}Starting…{:else}
-        Run{draft.runs ? ` ${plural(draft.runs, 'run')}` : ''}{draft.missingTraffic && ' without traffic'}
+        {label}{draft.missingTraffic && ' without traffic'}
       {/if}
     </button>
     {@render children?.()}

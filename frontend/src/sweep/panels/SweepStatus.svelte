@@ -1,6 +1,7 @@
 <!-- Shows the progress of a sweep in one line, with its problems and the actions that suit its state. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { MediaQuery } from 'svelte/reactivity'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Popover from '../../ui/Popover.svelte'
   import { durationText, count, plural, capitalise } from '../../util/format'
@@ -31,6 +32,9 @@
     return failsNodes ? all.filter((warning) => !isIntended(warning)) : all
   })
 
+  /** On a phone, the warnings would push the chart out of the window. */
+  const isPhone = new MediaQuery('max-width: 640px')
+
   const how = $derived.by(() => {
     if (!job) return ''
     switch (job.state) {
@@ -55,6 +59,9 @@
       <b data-testid="sweep-done">{count(job.done)} of {plural(job.runs, 'run')}</b>
     </span>
     {#if active}<progress aria-label="Runs done" max={job.runs} value={job.done}></progress>{/if}
+    {#if active && job.kept_runs}
+      <span>{count(job.kept_runs)} kept, {count(job.runs - job.kept_runs)} new</span>
+    {/if}
     {#if job.state === 'running' && job.left_s !== null}<span>{durationText(job.left_s)} left</span>{/if}
     <span
       class={[(isComplete || !how) && 'aloud']}
@@ -94,20 +101,33 @@
       {#if !active}
         <button
           class={needsSeeds ? 'solid' : 'link'}
-          disabled={!result.canStart}
-          title="Run the question with {plural(result.moreSeeds, 'seed')}"
-          onclick={() => void result.addSeeds()}
+          disabled={!result.rerun.canStart}
+          title="Run the question with {plural(result.rerun.moreSeeds, 'seed')}"
+          onclick={() => void result.rerun.addSeeds()}
         >
-          Add seeds ({result.moreRuns})
+          Add seeds{result.rerun.moreRuns && ` (${result.rerun.moreRuns})`}
         </button>
       {/if}
       {@render children()}
     </div>
   </div>
 {/if}
-{#each warnings as { kind, text, message } (kind)}
-  <p class="note warned" data-testid="sweep-warnings">{text ?? message}</p>
-{/each}
+{#snippet warningTexts()}
+  {#each warnings as { kind, text, message } (kind)}
+    <p class="note warned" data-testid="sweep-warnings">{text ?? message}</p>
+  {/each}
+{/snippet}
+{#if warnings.length && isPhone.current}
+  {const runs = $derived(warnings.length === 1 && warnings[0]?.runs)}
+  <details>
+    <summary class="note warned">
+      {runs ? `A warning in ${plural(runs, 'run')}` : plural(warnings.length, 'warning')}
+    </summary>
+    {@render warningTexts()}
+  </details>
+{:else}
+  {@render warningTexts()}
+{/if}
 {#if result.offline}
   <p class="note" role="status" data-testid="sweep-away">
     {#if result.refusal}
@@ -127,8 +147,8 @@
     <button
       class="link"
       title="The old results are kept."
-      disabled={!result.canStart}
-      onclick={() => void result.startAgain()}
+      disabled={!result.rerun.canStart}
+      onclick={() => void result.rerun.start()}
     >
       Run again
     </button>
@@ -170,6 +190,10 @@
   progress {
     width: 100px;
     accent-color: var(--legit);
+  }
+  summary {
+    line-height: 24px;
+    cursor: pointer;
   }
   .note {
     margin-top: 4px;
