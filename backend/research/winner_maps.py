@@ -126,7 +126,7 @@ def _measured(name: str, radio: str, folder: Path, options: Sequence[str]) -> It
     subprocess.run(
         command + ["--resume"] * out.exists(), input=json.dumps(document(name, radio)).encode(), check=True
     )
-    return rows(name, radio, decision(folder, out.name, None, None, None))
+    return rows(name, radio, decision(folder, out.name, None))
 
 
 def main(folder: str, *options: str) -> None:
