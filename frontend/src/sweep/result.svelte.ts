@@ -333,7 +333,9 @@ export class Result {
   }
 
   private decide(): Promise<void> {
-    return this.decisions.ask(this.summary?.points.length ? this.goal : null, this.summaryVersion)
+    // Finished and kept runs give verdicts before they are in a summary.
+    const { done = 0, kept_runs = 0 } = this.job ?? {}
+    return this.decisions.ask(done + kept_runs ? this.goal : null, this.summaryVersion + done)
   }
 
   /** Shows another goal, and its metric in the charts. Only this visitor's address changes. */

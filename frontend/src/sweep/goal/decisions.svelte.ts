@@ -15,7 +15,7 @@ export class Decisions {
 
   constructor(private readonly id: () => string) {}
 
-  /** Fetches the answer to a goal for a version of the summary, unless it has been asked for. */
+  /** Fetches the answer to a goal for a version of the results, unless it has been asked for. */
   async ask(goal: SweepGoal | null, version: number): Promise<void> {
     const query = goal ? JSON.stringify(goal) : ''
     if (query === this.asked.query && version === this.asked.version) return

@@ -54,7 +54,7 @@
     if (relative) return unpaired(cells, shown, progress, relative, result.document?.repetitions ?? 0)
     return view && dots ? leftOut(dots, result.summary, view) : ''
   })
-  const isEmpty = $derived(!result.shownSummary?.points.length)
+  const isEmpty = $derived(!result.shownSummary?.points.length && !(isWinnerMap && decisions.shown))
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
   const caveats = $derived.by(() => {

@@ -59,7 +59,7 @@
       <b data-testid="sweep-done">{count(job.done)} of {plural(job.runs, 'run')}</b>
     </span>
     {#if active}<progress aria-label="Runs done" max={job.runs} value={job.done}></progress>{/if}
-    {#if active && job.kept_runs}
+    {#if job.state !== 'done' && job.kept_runs}
       <span>{count(job.kept_runs)} kept, {count(job.runs - job.kept_runs)} new</span>
     {/if}
     {#if job.state === 'running' && job.left_s !== null}<span>{durationText(job.left_s)} left</span>{/if}
