@@ -47,7 +47,7 @@ function followPublications(): () => number | null {
 /** Returns a getter for the links that the latest healing has added to the tree, if the earlier tree was seen. */
 function followTree(): () => string[][] {
   let added = $state.raw<string[][]>([])
-  let before: { of: string; session: string; t: number; start: number; parent: Int32Array } | null = null
+  let before: { of: string; id: string; t: number; start: number; parent: Int32Array } | null = null
   const moment = $derived(`${run.session} ${run.state?.jumps}`)
   const stop = $derived(run.summary?.wrong ? null : (run.summary?.stopwatch.correct_since_s ?? null))
   $effect.pre(() => {
@@ -56,12 +56,11 @@ function followTree(): () => string[][] {
     untrack(() => {
       const [{ parent }, { ids, from, to }] = [run.model.state, run.world]
       const start = run.summary?.stopwatch.caused_s ?? 0
-      const [session, t] = [run.session, run.summary?.t ?? 0]
+      const [id, t] = [run.session, run.summary?.t ?? 0]
       // A tree that was seen before a jump in time still counts if no command lies between it and the fault.
       const precedes = (seen: number): boolean =>
         seen <= start && !run.events.some((one) => one.do !== 'publish' && seen < one.t && one.t < start)
-      const known =
-        before && (before.of === of || (before.session === session && precedes(before.t))) ? before : null
+      const known = before && (before.of === of || (before.id === id && precedes(before.t))) ? before : null
       const old = known?.start === start ? null : known?.parent
       if (old)
         // Going through the links keeps their ends in the order in which cards and commands name them.
@@ -73,7 +72,7 @@ function followTree(): () => string[][] {
           return isNew ? [[ids[a] ?? '', ids[b] ?? '']] : []
         })
       else if (!known || known.parent.some((up, v) => up !== parent[v])) added = []
-      before = { of, session, t, start, parent: parent.slice() }
+      before = { of, id, t, start, parent: parent.slice() }
     })
   })
   return () => added
