@@ -238,7 +238,8 @@ def test_every_stored_sweep_answers_a_goal_with_the_means_of_its_summary(files_o
         for axis in (x.columns[0].path for x in sweep.axes):
             refused = {x["metric"] for x in summary["incomparable"] if x["axis"] == axis}
             for metric in sorted({*sweep.metrics} - refused)[::3]:
-                cells = decisions.decision(root, id, None, metric, axis).cells
+                goal = json.dumps({"minimise": metric, "choose": [axis]})
+                cells = decisions.decision(root, id, goal).cells
                 means = {x.point: x.mean.value for cell in cells for x in cell.results}
                 expected = {x["point"]: x["metrics"][metric]["mean"] for x in summary["points"]}
                 assert means == pytest.approx(expected)
