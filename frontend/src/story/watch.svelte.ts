@@ -59,7 +59,8 @@ function followTree(): () => string[][] {
       const [id, t] = [run.session, run.summary?.t ?? 0]
       // A tree that was seen before a jump in time still counts if no command lies between it and the fault.
       const precedes = (seen: number): boolean =>
-        seen <= start && !run.events.some((one) => one.do !== 'publish' && seen < one.t && one.t < start)
+        seen <= start &&
+        !run.events.some(({ do: name, t: at = 0 }) => name !== 'publish' && seen < at && at < start)
       const known = before && (before.of === of || (before.id === id && precedes(before.t))) ? before : null
       const old = known?.start === start ? null : known?.parent
       if (old)
