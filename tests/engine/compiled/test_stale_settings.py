@@ -251,7 +251,7 @@ def test_a_stack_is_kept_until_a_rule_a_setting_or_a_value_of_ringcast_changes(m
 @pytest.mark.parametrize("name", ["psvr", "hash"])
 def test_a_built_in_protocol_has_no_values_to_compare_before_each_step(name):
     reads = stack_of(protocol(name), (), shared=True).snapshot._plugin
-    assert (reads._values, reads.arrays) == ([], [])
+    assert (reads._values, reads.arrays) == ({}, [])
 
 
 def test_a_kernel_is_compiled_again_after_a_change(monkeypatch):
