@@ -46,7 +46,7 @@ def _request(
     publication: int,
     is_sampled: bool,
 ) -> Step:
-    """Return the step of a request. That of a failed node is only recorded."""
+    """Return the step of a request. A failed node's request is only recorded."""
     v = simulation.network.index(event.node)
     if not simulation.sim.alive[v]:
         return Step(event.t, action, index)
@@ -54,7 +54,7 @@ def _request(
 
 
 class Agenda:
-    """Plans steps ahead. It plans few while the engine stops early, because the steps that it leaves are planned again."""
+    """Plans steps ahead. Plans are short while the engine stops early, because unused steps must be planned again."""
 
     def __init__(self, schedule: Schedule) -> None:
         self._schedule, self._most = schedule, 1
@@ -81,7 +81,7 @@ class Agenda:
     def _steps(
         self, simulation: Simulation, check_s: float, until_s: float, depth_limit: int, is_sampled: bool
     ) -> Iterator[Step]:
-        """Yield the steps in order, and at last a step with the time of the first thing that cannot be planned."""
+        """Yield the steps in order, and finally a step with the time of the first unplanned check or command."""
         upcoming, publication = self._schedule.upcoming(), len(simulation.deliveries.all) + 1
         while True:
             index, event = next(upcoming, (0, None))
