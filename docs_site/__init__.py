@@ -1,1 +1,1 @@
-"""Generates parts of the documentation. `make docs` builds the site, and MkDocs calls the functions in `hooks.py`."""
+"""Generates parts of the manual, and builds its site. `make docs` runs `python -m docs_site`."""

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from html import escape
 
 SITE = "@site/"
-"""In an `href`, the root of the site. `hooks.py` makes it relative to each page."""
+"""In an `href`, the root of the site. `pages.py` makes it relative to each page."""
 PROGRAM = f"{SITE}../index.html"
 """The program is one folder above the site, on a static host and on a server."""
 WRITTEN_BY = "<!-- Written by `python -m docs_site.tracked`. Do not edit the text below. -->"

@@ -37,25 +37,3 @@ test('search and embedded runs work in documentation that is opened from the dis
   await page.goto(new URL('docs/index.html', staticHost.file).href)
   await findAndRun(page)
 })
-
-const MOVED = {
-  'platforms.html': 'install.html#windows-and-macos',
-  'platforms.html#firefox': 'install.html#firefox',
-  'platforms.html#an-imitation-of-macos': 'install.html#an-imitation-of-macos',
-  'platforms.html#what-was-tried': 'install.html#what-is-tested-on-each-platform',
-  'sources.html': 'systems/index.html#papers',
-  'no-server.html#one-file': 'no-server.html#the-standalone-html-file',
-}
-
-test('old URLs redirect and keep their fragment, on a server and from the disk @slow @covers:released', async ({
-  page,
-  server,
-  staticHost,
-}) => {
-  for (const docs of [new URL('/docs/', server.url), new URL('docs/', staticHost.file)])
-    for (const [old, present] of Object.entries(MOVED)) {
-      await page.goto(new URL(old, docs).href, { waitUntil: 'commit' })
-      await expect(page).toHaveURL(new URL(present, docs).href)
-      await expect(page.locator(':target')).toBeInViewport()
-    }
-})

@@ -16,11 +16,11 @@ def build() -> None:
     """Build the site if anything in it has changed."""
     sources = [*install.sources(*FOLDERS), *(ROOT / name for name in SETTINGS)]
 
-    def mkdocs() -> None:
+    def write() -> None:
         new = SITE.with_suffix(".part")  # a running server never shows half a site
         carry_out("build the documentation", parts.docs(PYTHON, new), ours=True)
         shutil.rmtree(SITE, ignore_errors=True)
         new.rename(SITE)
 
     with alone():
-        step("Building the documentation", digest(sources), CACHE / "docs.stamp", SITE / "index.html", mkdocs)
+        step("Building the documentation", digest(sources), CACHE / "docs.stamp", SITE / "index.html", write)

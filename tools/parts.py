@@ -56,7 +56,7 @@ def page_file(node: Path, wheels: Path) -> Command:
 
 def docs(python: Path, site: Path) -> Command:
     """Return the command that builds the documentation into the absolute path `site`."""
-    return [python, "-m", "mkdocs", "build", "--site-dir", site]
+    return [python, "-m", "docs_site", site]
 
 
 def in_wheel() -> dict[Path, Path]:

@@ -86,7 +86,7 @@ def test_the_manual_and_a_figure_can_be_built(installed):
     """Last, for the extra `research` asks for a newer NetworkX."""
     installed.install_lowest("spark", "docs", "research")
     site = installed.folder / "site"
-    succeed(installed.python, "-m", "mkdocs", "build", "--site-dir", site, cwd=ROOT, env=installed.env)
+    succeed(installed.python, "-m", "docs_site", site, cwd=ROOT, env=installed.env)
     assert (site / "index.html").is_file()
     installed.run(installed.ringcast, "figure", "psvr-7", "--out", "figure")
     assert "<svg" in (installed.home / "figure" / "psvr-7.svg").read_text()

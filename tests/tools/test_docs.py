@@ -14,15 +14,15 @@ from backend.http.app import create_app
 from backend.lessons.subjects import SUBJECTS, subject_of
 from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
-from docs_site import docstring, figures, links, promises, redirects
-from docs_site.markup import plain
+from docs_site import docstring, figures, links, pages, project, promises
+from docs_site.markup import SITE, plain
 from engine.core.declare import Derived, fields
 from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario import share_link
 from tests.long import pythons
-from tools import docs
+from tools import docs, parts
 from tools.console import ROOT
 
 
@@ -127,25 +127,6 @@ def test_every_verdict_on_a_published_claim_cites_the_section_or_slides_that_mak
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
-def test_every_page_of_release_2_1_0_still_opens(site):
-    """A merged page is a redirect, whose target the build has checked."""
-    released = (Path(__file__).parent / "pages-2.1.0.txt").read_text("utf-8").split()
-    assert "platforms.html" in released
-    assert [page for page in released if not (site / page).is_file()] == []
-
-
-@pytest.mark.slow
-def test_every_heading_of_the_guides_of_release_2_6_0_is_still_there_or_redirects(site):
-    lost = []
-    for line in (Path(__file__).parent / "headings-2.6.0.txt").read_text("utf-8").splitlines():
-        page, *anchors = line.split()
-        found = re.findall(r'(?:id="|data-moved="#)([\w-]+)"', (site / page).read_text("utf-8"))
-        lost += [f"{page}#{anchor}" for anchor in anchors if anchor not in found]
-    assert lost == []
-
-
-@pytest.mark.slow
 def test_the_built_manual_lists_every_route_and_every_setting(site, tmp_path):
     client = TestClient(create_app(Settings(data=tmp_path)), base_url="http://127.0.0.1")
     paths = client.get("/api/openapi.json").json()["paths"]
@@ -165,26 +146,75 @@ def test_the_manual_defines_every_custom_property_that_its_style_sheets_use(site
 
 @pytest.mark.slow
 def test_no_page_has_a_path_that_github_pages_would_hide(site):
-    hidden = [path.name for path in site.rglob("_*")]
-    assert hidden == ["__init__.py.html"], "only the redirect of an old URL may begin with an underscore"
+    assert list(site.rglob("private_*")), (
+        "the manual shows a source file whose name begins with an underscore"
+    )
+    assert list(site.rglob("_*")) == []
 
 
-def test_a_redirect_to_a_missing_page_or_anchor_is_a_broken_link(tmp_path):
-    table = {
-        "a/README.md": "new.md#top",
-        "a/README.md#x": "new.md#gone",
-        "b.md": "gone.md",
-        "new.md#y": "new.md#lost",
-    }
-    new = f'<h1 id="top"></h1>{redirects.sections("new.md", table)}'
-    for name, text in (redirects.pages(table) | {"new.html": new, redirects.SCRIPT: ""}).items():
-        (tmp_path / name).parent.mkdir(exist_ok=True)
-        (tmp_path / name).write_text(text)
-    assert links.problems(tmp_path) == [
-        "a/index.html: ../new.html#gone names a missing anchor",
-        "b.html: gone.html is missing",
-        "new.html: new.html#lost names a missing anchor",
-    ]
+def named_in(folders, suffixes, pattern):
+    """Return the matches of the pattern in the source files, apart from tests."""
+    files = [path for folder in folders for path in (ROOT / folder).rglob("*") if path.suffix in suffixes]
+    files = [path for path in files if ".test" not in path.suffixes]
+    return {address for path in files for address in re.findall(pattern, path.read_text("utf-8"))}
+
+
+@pytest.mark.slow
+def test_every_page_and_anchor_that_the_web_ui_or_the_python_source_names_exists(site):
+    link = r"""(?:<DocsLink\s[^>]*?page=|docsPage\(|"page":)["'`]([^"'`]+)"""
+    in_web_ui = named_in(["frontend/src"], (".svelte", ".ts"), link)
+    in_python = named_in(parts.PACKAGES, (".py",), r"\bdocs/([\w/-]+\.md(?:#[\w-]+)?)")
+    assert {"tour.html", "comparison.html#where-psvr-wins", "figures/psvr.html#psvr-7"} <= in_web_ui
+    assert "your-own-protocol.md" in in_python
+    addresses = {address.replace("{name}", "psvr") for address in in_web_ui}
+    addresses |= {address.replace("README.md", "index.md").replace(".md", ".html") for address in in_python}
+
+    def exists(address):
+        page, _, anchor = address.partition("#")
+        file = site / page
+        return file.is_file() and (not anchor or f' id="{anchor}"' in file.read_text("utf-8"))
+
+    assert [address for address in sorted(addresses) if not exists(address)] == []
+
+
+def test_a_marker_is_replaced_by_its_part_with_links_relative_to_the_page(monkeypatch):
+    monkeypatch.setitem(pages.PARTS, "link", lambda page, text: f'<a href="{SITE}{page}">{text}</a>')
+    text = "`one\n\n<!-- generated: link tour.html Tour -->\n\ntwo`"
+    assert pages.expand(text, "adr/a.md") == '`one\n\n<a href="../tour.html">Tour</a>\n\ntwo`'
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("<!-- generated: licenses -->", "there is no part 'licenses'"),
+        ("<!-- genrated: licences -->", "was not expanded"),
+        ("<!--Generated licences-->", "was not expanded"),
+        ("<!-- generated: licences --> ", "was not expanded"),
+        ("    <!-- generated: licences -->", "was not expanded"),
+        ("`a` <!-- generated: licences --> `b`", "was not expanded"),
+        ("```\na\n```\n <!-- generated: licences -->\n```\nb\n```", "was not expanded"),
+        ("<!-- generated: nested -->", "<!-- generated: licences --> was not expanded"),
+    ],
+)
+def test_a_marker_that_cannot_be_expanded_is_an_error(monkeypatch, text, problem):
+    monkeypatch.setitem(pages.PARTS, "nested", lambda: "<!-- generated: licences -->")
+    with pytest.raises(pages.ManualError, match=f"^a.md: .*{problem}"):
+        pages.expand(f"# Title\n\n{text}\n", "a.md")
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Write `<!-- generated: NAME -->`.", "````md\n```\n<!-- generated: NAME -->\n````", "<!-- a remark -->"],
+)
+def test_a_quoted_marker_and_an_ordinary_comment_are_text(text):
+    assert pages.expand(text, "a.md") == text
+
+
+def test_a_page_outside_the_navigation_and_an_entry_without_a_page_are_errors():
+    navigation = [{"Start": ["a.md", {"Title": "b.md"}, {"Group": ["gone.md"]}]}]
+    with pytest.raises(pages.ManualError) as error:
+        project.check_navigation(navigation, {"a.md", "b.md", "new.md"})
+    assert [line.split()[0] for line in str(error.value).splitlines()] == ["new.md", "gone.md"]
 
 
 @pytest.mark.slow

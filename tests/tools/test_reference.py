@@ -3,13 +3,12 @@
 import json
 import re
 from pathlib import Path
-from types import SimpleNamespace
 from typing import get_args
 
 import pytest
 from pydantic import TypeAdapter
 
-from docs_site import hooks
+from docs_site import pages
 from engine.commands.command import Command
 from engine.core.trace import REASONS
 from engine.documents import content
@@ -26,7 +25,7 @@ from tests.engine.run.measure.test_radio_budget import one_percent
 from tools.console import ROOT
 
 WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")
-PAGE = hooks.on_page_markdown(WRITTEN, SimpleNamespace(file=SimpleNamespace(src_uri="reference.md")))
+PAGE = pages.expanded("reference.md")
 
 
 def sections(markdown):
