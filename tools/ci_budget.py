@@ -1,4 +1,7 @@
-"""Checks that CI keeps the tests that it must run, and that their recorded CPU times fit the budget. It reads no clock."""
+"""Checks that CI keeps the tests that it must run, and that their recorded CPU times fit the budget. It reads no clock.
+
+To get within the budget, leave out a test whose mechanism another test in CI covers, and name that test in the commit.
+"""
 
 import subprocess
 import sys

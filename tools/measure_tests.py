@@ -4,7 +4,10 @@ Each tool runs one test at a time, and prints a line when the test has ended. Th
 all processes of the tool have used since the previous line, including servers, browsers and Java.
 
 A shared set-up is charged to the first test that needs it. CI has to pay for that set-up whichever tests it leaves out,
-so CI's selection is measured first, and without any compiled code.
+so CI's selection is measured first, and without any compiled code. After leaving such a test out, measure its suite again.
+
+`--new` measures only functions without a recorded time, not new cases of a known function. The tool needs Linux.
+The budget refers to an AMD EPYC, and nothing corrects for another processor. On a slower one, use only `--new`.
 """
 
 import ctypes
