@@ -1,4 +1,8 @@
-"""Generates the sentence about the oldest supported browsers, from the list that the web UI is built for."""
+"""Generates the sentence about the oldest supported browsers, from the list that the web UI is built for.
+
+These versions are checked only against MDN's compatibility data. The oldest Firefox is newer than the other browsers,
+because the layout needs the CSS selector `:has()`.
+"""
 
 import json
 

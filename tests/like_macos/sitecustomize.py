@@ -2,6 +2,7 @@
 
 Ringcast and platformdirs read "darwin" in `sys.platform`, and Ringcast finds no /proc and no /sys. Other packages
 keep their code for Linux: they have their own for macOS. Calls that macOS lacks are gone, and two limits fail.
+The imitation does not cover numba, Java or Spark on a Mac, or whether Apple's processors give the same digests.
 """
 
 import errno

@@ -1,4 +1,7 @@
-"""Tests the main user journey and the standalone HTML file in the system's Firefox."""
+"""Tests the main user journey and the standalone HTML file in the system's Firefox.
+
+The browser tests with the tag `@firefox` do not cover the dark theme, or Firefox on Windows, macOS or a phone.
+"""
 
 import shutil
 

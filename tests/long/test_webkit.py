@@ -1,4 +1,8 @@
-"""Tests a student's journeys in WebKit, the engine of Safari, over plain HTTP under a name that is not localhost."""
+"""Tests a student's journeys in WebKit, the engine of Safari, over plain HTTP under a name that is not localhost.
+
+The tests need Debian's packages `webkit2gtk-driver` and `xvfb`. WebKitGTK shares its layout and JavaScript engines with a
+recent Safari, but shows nothing about touch, the on-screen keyboard, a phone's memory limits or suspended tabs.
+"""
 
 import os
 from pathlib import Path

@@ -1,4 +1,8 @@
-"""Tests Ringcast on Windows' Python under Wine: the results equal those on Linux, and the server runs sessions."""
+"""Tests Ringcast on Windows' Python under Wine: the results equal those on Linux, and the server runs sessions.
+
+The tests need `micromamba`, and install Wine if they run as root. They do not cover a real console, a browser, NTFS, virus
+scanners, the firewall, `--class`, `--https`, newer versions of Python, or ARM processors.
+"""
 
 import json
 import socket

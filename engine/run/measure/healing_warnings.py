@@ -1,4 +1,8 @@
-"""Warns if the time to heal from a run's last fault is likely to be misread."""
+"""Warns if the time to heal from a run's last fault is likely to be misread.
+
+That is so if the time is not final, or if the fault came before an earlier recovery or relapse was over. Repairs and the
+commands of fault storms and traces are meant to come early, so they cause no warning of an overlap.
+"""
 
 from typing import get_args
 
