@@ -67,8 +67,7 @@ def pages() -> dict[str, str]:
 
 def _introduction(prefix: str) -> str:
     return (
-        "This page is for readers who want to check a claim against Ringcast's results. Below each figure are the"
-        " command that produces it, the claims that it tests, and a verdict on each claim."
+        "Below each figure are the command that produces it, and a verdict on each claim that it tests."
         " [The overview](README.md) describes the method, and [one table](verdicts.md) has all verdicts."
         + f" [The protocol's page](../systems/{prefix}.md) describes the algorithm."
         * (prefix in BUILT_IN)
@@ -76,23 +75,29 @@ def _introduction(prefix: str) -> str:
 
 
 def summary(protocol: str) -> str:
-    """Return the plots of a protocol's paper with the verdicts on its claims, for the protocol's page."""
+    """Return the plots of a protocol's paper with the verdicts on its claims, which link to their reasons."""
     parts = []
     for name in (name for name in FIGURES if name.startswith(f"{protocol}-")):
         number = name.removeprefix(f"{protocol}-")
-        if claims := [f"- {_with_cause(x)}" for x in claims_in(name) if x.paper]:
+        if claims := [_linked(x, protocol) for x in claims_in(name) if x.paper]:
             parts += [
                 f"### Fig. {number}" if number.isdigit() else f"### {_HEADINGS.get(name, name)}",
                 NOTES.get(name, ""),
                 f"[![The figure {name}](../figures/{name}.svg)](../figures/{name}.svg)",
                 "\n".join(claims),
-                f"[The measurements and reasons for `{name}`](../figures/{protocol}.md#{name})",
             ]
     introduction = (
-        "Ringcast has measured the paper's figures anew. Below each plot are the paper's claims, each with"
-        " [a verdict](../figures/README.md#how-claims-are-judged) on whether the measurements agree."
+        "Ringcast repeats the paper's experiments. Below each plot are the paper's claims, each with"
+        " [a verdict](../figures/README.md#how-claims-are-judged). A claim links to its measurements, and to the reason"
+        " for its verdict."
     )
     return blocks(introduction, *parts) if parts else ""
+
+
+def _linked(claim: Claim, protocol: str) -> str:
+    """Return a verdict and its claim as a list item on a protocol's page. A claim of another paper names its source."""
+    source = f" ({plain(claim.source)})" * (claim.paper != protocol)
+    return f"- {label(claim.verdict)} [{plain(claim.claim)}](../figures/{claim.link}){source}"
 
 
 def _figure(name: str) -> str:
@@ -102,20 +107,30 @@ def _figure(name: str) -> str:
         NOTES.get(name, ""),
         SETTINGS.get(name, ""),
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
-        f"`ringcast figure {name} --scale full --out docs/figures` · [Download the data as CSV]({name}.csv)"
-        f" · Measured with engine version {claims[0].engine}",
-        *map(_evidence, claims),
+        f"`ringcast figure {name} --scale full --out docs/figures` · [CSV]({name}.csv)"
+        f" · Engine {claims[0].engine}",
+        *(_evidence(claim, _method(claim, claims)) for claim in claims),
     )
 
 
-def _evidence(claim: Claim) -> str:
+def _method(claim: Claim, claims: list[Claim]) -> str:
+    """Return how a claim was judged, or a link to the first of the figure's claims that was judged in the same way."""
+    first = next(x for x in claims if x.why == claim.why)
+    return (
+        plain(claim.why)
+        if first == claim or not claim.why
+        else f"[The same method](#{first.anchor}) applies."
+    )
+
+
+def _evidence(claim: Claim, method: str) -> str:
     """Return a claim with its verdict and cause, and its measurements in folded details that Git hosts show too."""
     measured = (f"- {plain(sentence(x))}" for x in _SENTENCE_END.split(claim.measured))
     return blocks(
         f'<a id="{claim.anchor}"></a>{_with_cause(claim)}',
         f'<details class="evidence" markdown="1">\n<summary>Measurements{" and method" * bool(claim.why)}</summary>',
         "\n".join(measured),
-        plain(claim.why),
+        method,
         "</details>",
     )
 

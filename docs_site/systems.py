@@ -29,8 +29,8 @@ AXES = {
 }
 """All other axes are a number, or the name of a parameter."""
 _ONLY_IN_A_CLONE = (
-    '<p class="only-in-clone" data-search-exclude>In the manual that <code>./run</code> serves, this page also has'
-    " runnable examples, and tables of the messages, the state and the parameters.</p>"
+    '<p class="only-in-clone" data-search-exclude>The built manual adds examples, messages, state and'
+    " parameters.</p>"
 )
 
 

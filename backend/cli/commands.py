@@ -38,7 +38,7 @@ COMMANDS = {
         "simulate lessons or check exercises, and print the results; without a file, list the measures that "
         "lessons can use",
     ),
-    "figure": Command("figure", "reproduce a figure of a paper, and compare it with the paper's claims"),
+    "figure": Command("figure", "repeat the experiment of a paper's figure, and test the paper's claims"),
     "worst": Command(
         "worst", "search for a corrupted state from which a protocol takes a long time to stabilise"
     ),

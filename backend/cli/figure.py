@@ -1,4 +1,4 @@
-"""Implements `ringcast figure`, which reproduces a figure of a paper."""
+"""Implements `ringcast figure`, which repeats the experiment of a paper's figure."""
 
 import argparse
 import json

@@ -69,4 +69,7 @@ def test_a_papers_pages_show_each_plot_and_each_verdict_on_its_claims(folder, pa
         # A protocol's page leaves out the figures that test only our own claims.
         assert bool(has_plot) == (folder == "figures" or bool(entries))
         for entry in entries:
-            assert f">{entry['verdict'].replace('-', ' ')}</code> **{plain(entry['claim'])}**" in page
+            claim = ("**{}**" if folder == "figures" else "[{}](../figures/").format(plain(entry["claim"]))
+            assert f">{entry['verdict'].replace('-', ' ')}</code> {claim}" in page
+            if cause := entry.get("cause"):
+                assert (plain(cause) in page) == (folder == "figures")
