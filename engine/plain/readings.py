@@ -1,6 +1,6 @@
 """Defines the attributes of a node that a class may replace: its position, the state of its radio, and `withhold`.
 
-Theory of operation. Classes of older releases may use these names for their own purposes. So each attribute is a descriptor
+Theory of operation. A user's class may use these names for its own purposes. So each attribute is a descriptor
 without a setter, which a class's own definition or assignment overrides by Python's rules. It also yields to a base class
 that comes after `Protocol`, and to `__getattr__`. One exception remains: a class that assigns such a name may test whether
 it has done so, and therefore does not see Ringcast's attribute at all.

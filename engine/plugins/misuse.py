@@ -50,7 +50,7 @@ def check_use(spec: ProtocolSpec) -> None:
 
 
 def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
-    """Return the protocol with a warning for the line that `check_use` refuses. It still runs, as in older releases."""
+    """Return the protocol with a warning for the line that `check_use` refuses. The protocol still runs."""
     try:
         check_use(spec)
     except PluginError as error:

@@ -155,7 +155,7 @@ class Column:
     def _nullable_type(self) -> RowType | None:
         """The type of a protocol parameter's values if only null or an infinity makes them mixed, and otherwise None.
 
-        Other fields accepted null in earlier releases, so they keep their labels.
+        Other fields keep their labels, because stored sweeps have these labels in their rows.
         """
         if (
             self.labels is None

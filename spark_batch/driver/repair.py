@@ -1,7 +1,7 @@
 """Examines a result folder before a sweep continues, and removes or restores what is damaged.
 
 The chunks are the evidence, not `_done`: a sweep is complete only if every chunk of the plan can be read and holds exactly
-its runs. Two writers of Ringcast 2.1.0 could leave chunks of two different plans in a folder that was marked as complete.
+its runs. A stored folder can be marked as complete and still hold chunks of two different plans.
 """
 
 import sys

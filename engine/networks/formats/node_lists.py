@@ -61,7 +61,7 @@ def _read_meshcore(content: Content) -> NetworkFile:
 def _exporting_node(export: Any, contacts: dict[str, Node], notes: list[str]) -> dict[str, Any]:
     """Return the field `node` of a Device if the app's own device is a contact. Otherwise add a note on its position.
 
-    It is not added to the nodes, because the same file would then give other results than in earlier versions.
+    It is not added to the nodes, because a further node would change the results of users' existing files.
     """
     if not isinstance(export, dict):
         return {}
