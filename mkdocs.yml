@@ -50,7 +50,6 @@ nav:
       - radios.md
       - class-reference.md
       - sweep-reference.md
-      - node-reference.md
       - settings.md
       - api.md
       - WebSocket API: wire.md

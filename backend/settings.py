@@ -59,7 +59,7 @@ class Settings(BaseModel):
 
     data: Path = Field(
         default_factory=default_data,
-        description="the folder of sessions, short links and sweeps, which only the server's user can read",
+        description="the folder of sessions, short links, sweeps, published pages, and the server's keys and certificate",
     )
     dist: Path = Field(
         default_factory=lambda: built("page", ROOT / "frontend" / "dist"),
@@ -106,7 +106,7 @@ class Settings(BaseModel):
     answer_s: float = Field(
         90.0,
         gt=0,
-        description="the time limit for a response from a session process, in seconds. Questions such as *Why?* are "
+        description="the time limit for a response from a session process, in seconds. Questions about a run are "
         "refused before this limit",
     )
     work_s: float = Field(

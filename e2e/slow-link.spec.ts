@@ -1,4 +1,4 @@
-/** Tests copies and the download of Python on a slow link that fails, and the sizes that docs/in-class.md gives. */
+/** Tests copies and the download of Python on a slow link that fails, and the sizes of a phone's downloads. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { PYTHON_MS, openEditor } from './editor.ts'
@@ -23,12 +23,10 @@ const test = base.extend<{ wifi: FailingProxy }>({
 test.use({ python: true })
 
 const GUIDE = readFileSync(new URL('../docs/in-class.md', import.meta.url), 'utf8')
+const DOCUMENTED_PYTHON_MB = Number(/download Python \((\d+) MB\)/.exec(GUIDE)?.[1])
 
-/** Returns the size in bytes from the row of the guide's table that begins with these words. */
-function documented(row: string): number {
-  const [, size, unit] = new RegExp(`^\\| ${row}[^|]*\\|[^|\\d]*([\\d.]+) ([kM])B`, 'm').exec(GUIDE) ?? []
-  return Number(size) * (unit === 'k' ? 1e3 : 1e6)
-}
+/** The budgets of a phone: for a lesson's first picture, for the cards and menus after it, and for a copy on the server. */
+const MOST_BYTES = { firstPicture: 275_000, laterScript: 253_000, serverCopy: 700_000 }
 
 const session = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 const copy = (page: Page): Promise<void> => page.getByRole('button', { name: 'Make my own copy' }).click()
@@ -77,9 +75,9 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
     expect(await wasPaintedFirst()).toBe(true)
     const bytes = await untilPicture
     process.stdout.write(`first picture after ${bytes} bytes\n`)
-    expect(bytes).toBeLessThanOrEqual(Math.min(275_000, documented('The first picture')))
+    expect(bytes).toBeLessThanOrEqual(MOST_BYTES.firstPicture)
     await laterScriptArrived(first)
-    expect(wifi.bytes.down - bytes).toBeLessThanOrEqual(documented('Cards, menus and marks'))
+    expect(wifi.bytes.down - bytes).toBeLessThanOrEqual(MOST_BYTES.laterScript)
   })
 
   await test.step('a copy opens on the server', async () => {
@@ -90,7 +88,7 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
     const [ms, bytes] = [performance.now() - began, wifi.bytes.down - before]
     process.stdout.write(`copy on the server after ${ms.toFixed(0)} ms and ${bytes} bytes\n`)
     if (MEASURING) expect(ms).toBeLessThan(10_000)
-    expect(bytes).toBeLessThanOrEqual(documented('A copy on your computer'))
+    expect(bytes).toBeLessThanOrEqual(MOST_BYTES.serverCopy)
     expect(await ownServer.sessions()).toEqual([lecture, await session(first)])
     await expect(first.getByRole('button', { name: 'Back to watching' })).toBeVisible()
   })
@@ -117,7 +115,7 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
         .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0),
     )
     process.stdout.write(`Python has ${files} MB, and its page and script have ${before} bytes\n`)
-    expect(Math.round(files + before / 1e6)).toBe(documented('Python') / 1e6)
+    expect(Math.round(files + before / 1e6)).toBe(DOCUMENTED_PYTHON_MB)
   })
 
   await test.step('the download continues after a silent stall, and the copy is identical', async () => {

@@ -6,6 +6,10 @@ attaches one to every message with a field `publication`. The mark is 0, except 
 
 A message with several publications has the payload of the first. The other payloads precede it as items of their own,
 whose kind follows the kinds of all messages. So the link can spread a large batch over several frames.
+
+A message that cannot be passed on is counted. It is `malformed` if it does not fit its declaration, and `too long` beyond
+the limits in `packed`. `payload missing` counts publications whose payload was lost or forgotten, and `not a neighbour`
+counts messages to a node that has no slot. Only declared types are decoded, and nothing is unpickled.
 """
 
 from bisect import bisect_left

@@ -1,4 +1,9 @@
-"""Runs a scenario with a real process for each node, and compares its report with the simulator's report."""
+"""Runs a scenario with a real process for each node, and compares its report with the simulator's report.
+
+In a real report, `dropped` counts frames, which can hold several messages. The processes report a few milliseconds apart,
+so a judge of fast-changing state, as in the token ring, can occasionally fail. A delivery that is still on its way counts
+as not delivered, and "not yet" means that the run ended, or the next fault came, before the network had healed.
+"""
 
 import os
 from collections.abc import Collection, Iterator, Mapping

@@ -13,7 +13,9 @@ A stored value is established once the network has had it for 30 s. A message th
 counts as published when the node left, or when its machine started. It can still win against a change in the first 2 s of
 the absence, and a node then warns. If an ACL forbids `$ringcast/node`, it loses against every known publication. A
 restarted node remembers the times of up to 256 unconfirmed retained messages, and gives any further messages the oldest
-of these times.
+of these times. A message with QoS 0 waits for an absent node only with Mosquitto's `queue_qos0_messages true`, and
+otherwise has no known age. If the broker drops a waiting deletion, or a waiting update expires, the previous value
+returns.
 """
 
 import time

@@ -2,7 +2,7 @@
 
 The first level of a topic chooses its channel by a hash, and a filter with a wildcard there subscribes to all channels.
 The receiving node then matches the whole topic. A message is cut into parts that fit a frame. The parts of a message
-with QoS 1 travel in a stream (`streams`), and `_retained` orders and repeats the retained messages.
+with QoS 1 travel in a stream (`streams`), and `retained` orders and repeats the retained messages.
 """
 
 import zlib
