@@ -44,7 +44,6 @@ nav:
       - Scenario and report: reference.md
       - defaults.md
       - data.md
-      - tables.md
       - traces.md
       - traffic.md
       - radios.md

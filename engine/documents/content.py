@@ -128,7 +128,11 @@ def key(name: str, value: Any) -> int:
 
 
 def wildcard_key(name: str) -> int:
-    """Return the hash for filters on this attribute whose first topic level is a wildcard."""
+    """Return the hash for filters on this attribute whose first topic level is a wildcard.
+
+    After the first such subscription, every publication with the attribute also carries this hash. As a simplification,
+    publishers learn of that subscription without a message.
+    """
     return key(name, "#")
 
 

@@ -1,4 +1,9 @@
-"""Defines link traces: the delivery ratios over time of each link of an explicit network."""
+"""Defines link traces: the delivery ratios over time of each link of an explicit network.
+
+A ratio of 0 means that nothing arrives, whereas a `quality` of 0 means "not reported". A link works only while neither
+the trace nor `fail-link` keeps it down, and `set-loss` on one link replaces the loss of the trace. The report's
+`dead-link` counts each broadcast once for every neighbour that is out of contact.
+"""
 
 from collections.abc import Sequence
 from math import inf

@@ -1,6 +1,9 @@
 """Reads Cooja's simulation files (`.csc`), which give the ids and positions of motes.
 
 The radio medium lists the share of frames that each direction of a link delivers, or derives it from the distance.
+
+`MRM`, and `LogisticLoss` with time variation or without `transmitting_range`, are refused, because their losses cannot
+be converted. A lossy medium gives listed links, so mobile nodes need `--range`, which discards the losses.
 """
 
 from math import dist

@@ -1,4 +1,13 @@
-"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them."""
+"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them.
+
+A message from a node to itself is not counted. `measured` counts each retry, and uses all retries if the link or the
+receiver has failed. On a shared medium, a frame counts when its transmission begins, and an ACK is charged to its
+sender, in the category of the acknowledged frame. A message over a client's access link costs both nodes the air time
+of one frame, even if their radios sleep.
+
+Listening includes backoffs, and signals that are too weak to form a link. On a shared medium, overlapping frames count
+once as time spent receiving. Otherwise their durations are added, up to the time that the node does not spend sending.
+"""
 
 from collections.abc import Sequence
 from math import fsum

@@ -2,6 +2,8 @@
 
 Only the copy's engine advances, so no command takes effect. A timer also counts as the sender if it leaves the sending to
 a later event at its own node. A timer that sends nothing during the observation is not found.
+
+The copy runs the protocol's code, so a class that writes a log shows these extra calls there.
 """
 
 from collections.abc import Callable, Iterator

@@ -1,4 +1,4 @@
-"""Tests that the commands and the programs in docs/lora.md run as the page says."""
+"""Tests that the commands and the programs of docs/lora.md run as the page says."""
 
 import json
 import re
@@ -9,26 +9,39 @@ from pathlib import Path
 
 import pytest
 
+import ringcast
 from backend.cli import main
 
-PAGE = (Path(__file__).parents[3] / "docs" / "lora.md").read_text("utf-8")
-INFO, COMMAND, HILL, QUESTIONS, OUTPUT, NODES, LINKS, FULL_COMMAND, DIRECT = re.findall(
-    r"```\w+\n(.*?)```", PAGE, re.DOTALL
-)
-NEW_NODE, NEW_LINK = re.findall(r"`(hill,.*?)`", PAGE)
+ROOT = Path(__file__).parents[3]
+PAGE = (ROOT / "docs" / "lora.md").read_text("utf-8")
+QUESTIONS = (ROOT / "examples" / "lora_compare.py").read_text("utf-8")
+INFO, COMMAND, HILL, OUTPUT, LINKS, DIRECT = re.findall(r"```\w+\n(.*?)```", PAGE, re.DOTALL)
+(NEW_LINK,) = re.findall(r"`(hill,.*?)`", PAGE)
+NODES = """\
+id,latitude,longitude,antenna_height_m,role
+tower,53.4630,9.9840,4,router
+mill,53.4570,9.9560,3,router
+school,53.4660,9.9720,,
+bakery,53.4550,9.9770,,
+church,53.4630,9.9620,,
+station,53.4690,9.9920,,
+farm,53.4520,9.9450,,
+forest,53.4630,9.9260,,
+"""
+NEW_NODE = "hill,53.4600,9.9500,,"
 WITH_HILL = INFO.replace("Nodes in mesh: {\n", "Nodes in mesh: {\n" + HILL)
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_registry")]
 
 
-def ran(mesh, capsys, more="", **settings):
+def ran(mesh, capsys, **settings):
     """Run the program with these settings, and return its variables, its output and its warnings."""
     program = QUESTIONS.replace(
         "\n\n\ndef simulate", "".join(f"\n{k} = {v!r}" for k, v in settings.items()) + "\n\n\ndef simulate"
     )
     Path(settings.get("MESH", "hill.txt")).write_text(mesh, "utf-8")
-    Path("compare.py").write_text(program + more, "utf-8")
+    Path("compare.py").write_text(program, "utf-8")
     with warnings.catch_warnings(action="always"):
-        variables = runpy.run_path("compare.py")
+        variables = runpy.run_path("compare.py", run_name="__main__")
     printed = capsys.readouterr()
     return variables, printed.out, printed.err.splitlines()
 
@@ -36,22 +49,30 @@ def ran(mesh, capsys, more="", **settings):
 def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("info.txt").write_text(INFO, "utf-8")
-    for command in (COMMAND, FULL_COMMAND):
-        assert main(shlex.split(command.replace("\\\n", ""))[1:]) == 0
-        assert "To match the device" not in capsys.readouterr().err
-        assert json.loads(Path("report.json").read_text("utf-8"))["direct_links"]["measured"] == 3
+    assert main(shlex.split(COMMAND.replace("\\\n", ""))[1:]) == 0
+    assert "To match the device" not in capsys.readouterr().err
+    assert json.loads(Path("report.json").read_text("utf-8"))["direct_links"]["measured"] == 3
 
-    variables, output, shown = ran(WITH_HILL, capsys, DIRECT)
+    variables, output, shown = ran(WITH_HILL, capsys)
     assert output == OUTPUT
     assert shown
     assert all(text.startswith("note: hill.txt: ") for text in shown), "only the notes on the file"
-    assert variables["direct"].report["delivery"]["delivered"] == 1
+
+    users = [f"!0000000{k}" for k in range(1, 9)]
+    Path("direct.py").write_text(DIRECT, "utf-8")
+    events = [{"t": 0, "do": "subscribe", "node": v, "channel": f"to-{v}"} for v in users]
+    events.append({"t": 5, "do": "publish", "node": users[0], "channel": f"to-{users[1]}"})
+    protocol = {"name": runpy.run_path("direct.py")["Direct"], "params": {"channels": len(users)}}
+    radio = {"kind": "lora", "nodes": [{"match": "*", "antenna_height_m": 6}]}
+    with warnings.catch_warnings(action="ignore"):
+        direct = ringcast.run(
+            topology="info.txt", radio=radio, protocol=protocol, events=events, duration_s=60
+        )
+    assert direct.report["delivery"]["delivered"] == 1
 
     # The router changes neither the publications nor their subscribers, whether it is on or off.
     with warnings.catch_warnings(action="ignore"):
-        off, on = (
-            variables["simulate"](3, 1, variables["users"], hill=hill).report for hill in (False, True)
-        )
+        off, on = (variables["simulate"](3, 1, users, hill=hill).report for hill in (False, True))
     made = [
         [(p["t"], p["node"], {*p["expected"], *p["out_of_reach"]}) for p in report["publications"]]
         for report in (off, on)

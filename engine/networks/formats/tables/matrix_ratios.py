@@ -1,4 +1,8 @@
-"""Reads the entries of a matrix as delivery ratios, from the node of each row to the node of each column."""
+"""Reads the entries of a matrix as delivery ratios, from the node of each row to the node of each column.
+
+A matrix of losses raises a question instead. To keep the losses, convert it to a table of links, in pandas with
+`matrix.stack().rename_axis(["source", "target"]).reset_index(name="loss")`.
+"""
 
 from itertools import chain
 

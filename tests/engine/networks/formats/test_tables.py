@@ -8,6 +8,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
+from docs_site import file_formats
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.registry import write_network
@@ -315,7 +316,8 @@ def test_an_oversized_or_damaged_workbook_is_refused():
 
 
 def test_format_names_are_unique_and_the_manual_lists_them_all():
-    manual = (Path(__file__).parents[4] / "docs/data.md").read_text("utf-8")
+    assert "<!-- generated: formats -->" in (Path(__file__).parents[4] / "docs/data.md").read_text("utf-8")
+    manual = file_formats.overview()
     names = [form.name for form in all_formats()]
     assert len(set(names)) == len(names)
     assert [name for name in names if f"\n| `{name}` |" not in manual] == []
