@@ -41,7 +41,7 @@ OTHERS = (
     floods(120, 30, -96)._replace(payload_bytes=60),
 )
 DIFFERENT = {Case("flood", "line", 20, 45, 2, 100, 10): "delivers"}
-"""The differences that docs/performance.md names."""
+"""The differences that docs/trust.md names."""
 
 
 @pytest.fixture(scope="module")
@@ -72,6 +72,7 @@ def test_unrecorded_radio_scenarios_agree_with_a_live_ns3_run_except_for_known_d
 def test_the_ns3_benchmark_writes_its_tables_and_names_the_ns3_build(ns3, tmp_path):
     assert main(["ns3", "--quick", "--write", str(tmp_path)]) == 0
     page = (tmp_path / "performance.md").read_text("utf-8")
-    assert page.count("<!-- measured: ringcast bench ns3") == 3
+    assert page.count("<!-- measured: ringcast bench ns3") == 1
     assert ns3.build() in page
-    assert "5 of 5 cases agree" in page
+    assert "5 of 5 cases agree" in (tmp_path / "benchmarks/ns3-agreement.csv").read_text("utf-8")
+    assert (tmp_path / "benchmarks/ns3-growth.csv").is_file()

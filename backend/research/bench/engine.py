@@ -2,6 +2,8 @@
 
 Every contender has its own process. They simulate short time slices in turn, and the best slice of each counts (see
 `backend.research.bench.race`). Times are CPU times, except for start-up and threads, where the waiting time matters.
+The benchmark fails if the contenders differ in their results, or by more than 1 % in their numbers of events. Python's
+garbage collector hardly runs during the best slice, which slightly favours SimPy and the interpreted engine.
 """
 
 import argparse
@@ -18,7 +20,7 @@ from pathlib import Path
 from backend.research.bench.engine_report import LONG_NODES, Measured, Start, markdown, write
 from backend.research.bench.harness import add_write_option
 from backend.research.bench.race import Child, OnProgress, Result, race
-from backend.research.bench.report import machine
+from backend.research.bench.report import PAGE, machine
 from backend.research.bench.workload import DEGREE, SEED, network
 from backend.system.outputs import examine_folder
 from backend.system.terminal import clear_progress, show_progress
@@ -31,7 +33,7 @@ PSVR = ("psvr compiled", "psvr interpreted", "psvr compiled digest", "psvr inter
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
-    add_write_option(parser, "the tables into DIR/performance.md and a plot into DIR/images/performance.svg")
+    add_write_option(parser, [PAGE, "images/performance.svg"])
     parser.add_argument(
         "--quick",
         action="store_true",

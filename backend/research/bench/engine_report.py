@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from backend.research.bench.race import Result
-from backend.research.bench.report import replace_section, table, three_digits
+from backend.research.bench.report import PAGE, replace_section, table, three_digits
 from backend.research.plots import GREY, save, style_axes
 
 if TYPE_CHECKING:
@@ -145,10 +145,21 @@ def _ratio(a: float, b: float | None) -> str:
     return "" if b is None else three_digits(a / b)
 
 
+def rates(measured: Measured) -> str:
+    """Return the manual's table: the best rate of each contender on each size of network."""
+    rows = [
+        ("PSVR" if name.startswith("psvr") else "beacons", title, *map(three_digits, found))
+        for name, title in TITLES.items()
+        if (found := [r.rate for n in measured.sizes if (r := measured.find(name, n))])
+    ]
+    head = ("case", "contender", *(f"{n:,} nodes" for n in measured.sizes))
+    return f"Machine: {measured.machine}.\n\n{table(head, rows)}\n"
+
+
 def write(measured: Measured, folder: Path) -> list[Path]:
-    """Write the tables into performance.md and the plot beside it. Returns the files."""
-    page, picture = folder / "performance.md", folder / "images" / "performance.svg"
-    replace_section(page, MARK, markdown(measured))
+    """Write the table of rates into performance.md and the plot beside it. Returns the files."""
+    page, picture = folder / PAGE, folder / "images" / "performance.svg"
+    replace_section(page, MARK, rates(measured))
     plot(measured, picture)
     return [page, picture]
 

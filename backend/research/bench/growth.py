@@ -1,7 +1,8 @@
 """Implements `ringcast bench growth`: measure how CPU time, messages and events grow with the size of the network.
 
 Each protocol runs on a small network and on one with ten times the nodes at equal density, interpreted and with its judges.
-For the small network the mean of several seeds counts, because a single run is too short to measure.
+For the small network the mean of several seeds counts, because a single run is too short to measure. The columns marked
+× divide the large network's value by the small network's. The counts are exact, but the times may be off by more than 50 %.
 """
 
 import argparse
@@ -10,12 +11,13 @@ from statistics import fmean
 from typing import Any, NamedTuple
 
 from backend.research.bench.harness import add_write_option, machine_and_table
-from backend.research.bench.report import publish, three_digits
+from backend.research.bench.report import publish_csv, three_digits
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
+CSV = "benchmarks/growth.csv"
 FACTOR, SEEDS, FEWEST_NODES = 10, 3, 10
 PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services]
 
@@ -79,7 +81,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -92,5 +94,5 @@ def measure(args: argparse.Namespace) -> int:
     sizes = (f"µs/event, {nodes} nodes" for nodes in (args.nodes, FACTOR * args.nodes))
     head = ("protocol", "× messages", "× events", "× CPU", *sizes)
     text = machine_and_table(head, rows)
-    publish(text, "ringcast bench growth --write docs", args.write)
+    publish_csv(text, CSV, args.write)
     return 0

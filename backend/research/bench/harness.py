@@ -6,12 +6,18 @@ from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
 
-from backend.research.bench.report import machine, report_folder, table
+from backend.research.bench.report import PAGE, machine, table
+from backend.system.outputs import output_folder
 
 
-def add_write_option(parser: ArgumentParser, what: str = "the table into DIR/performance.md") -> None:
-    """Add the option --write, whose value is the folder for `report.publish`."""
-    parser.add_argument("--write", type=report_folder, metavar="DIR", help=f"also write {what}")
+def add_write_option(parser: ArgumentParser, files: Sequence[str] = (PAGE,)) -> None:
+    """Add the option --write, whose value is the folder for `report.publish`, in which these files must be writable."""
+    parser.add_argument(
+        "--write",
+        type=lambda text: text and str(output_folder(text, *files)),
+        metavar="DIR",
+        help="also write the results into " + ", ".join(f"DIR/{file}" for file in files),
+    )
 
 
 def machine_and_table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:

@@ -1,5 +1,6 @@
 """Implements `ringcast bench kernels`: compare the speed of the static kernels with the same analysis in networkx.
 
+Only the kernels' times include generating the networks, which have 100 nodes. The benchmark fails if the results differ.
 With `--prove N`, compares the results of the kernels with the event engine instead.
 """
 
@@ -14,7 +15,7 @@ from typing import Any
 from backend.research.bench import networkx_analysis, proof
 from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import publish, three_digits
+from backend.research.bench.report import publish_csv, three_digits
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.kernels.studies import WAYS, gains, workload
@@ -23,7 +24,7 @@ from engine.networks.random_networks import Gnp
 NODES, SUBSCRIBERS, PUBLICATIONS = 100, 10, 10
 DEGREES = (8, 16)
 COMPARED_WAYS = ("psvr_all_links", "tree_of_publisher", "tree_of_root")
-MARK = "ringcast bench kernels --write docs"
+CSV = "benchmarks/kernels.csv"
 
 
 @dataclass
@@ -118,7 +119,7 @@ def markdown(results: Sequence[Result]) -> str:
 def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     parser.add_argument("--quick", action="store_true", help="takes a second, for tests")
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
     parser.add_argument(
         "--prove",
         type=count,
@@ -150,5 +151,5 @@ def measure(args: argparse.Namespace) -> int:
     slices, batch = (2, 50) if args.quick else (25, 500)
     results = [r for degree in DEGREES for r in race(degree, slices, batch, show_progress)]
     clear_progress()
-    publish(markdown(results), MARK, args.write)
+    publish_csv(markdown(results), CSV, args.write)
     return 0

@@ -20,14 +20,14 @@ from backend.live.timeline.session_start import Start
 from backend.live.tracks.size_limits import build
 from backend.live.wire.controls import Command, Pause, Play, Seek, Select, Speed, Undo
 from backend.research.bench.harness import add_write_option, machine_and_table
-from backend.research.bench.report import peak_mb, publish
+from backend.research.bench.report import peak_mb, publish_csv
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 
-MARK = "ringcast bench live --write docs"
+CSV = "benchmarks/live.csv"
 WATCH_S = 5.0
 _SNAPSHOT_S, _REPLAY_S = 23.0, 3.0
 
@@ -37,7 +37,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--nodes", type=count, default=10_000, help="approximate number of nodes (default %(default)s)"
     )
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -55,7 +55,7 @@ def measure(args: argparse.Namespace) -> int:
     build(scenario, Settings.from_env())  # compiles
     rows = without_waiting(lambda clock: Visit(scenario, clock).measure())
     clear_progress()
-    publish(machine_and_table((f"{side**2:,} nodes", "measured"), rows), MARK, args.write)
+    publish_csv(machine_and_table((f"{side**2:,} nodes", "measured"), rows), CSV, args.write)
     return 0
 
 

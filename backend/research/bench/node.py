@@ -2,7 +2,8 @@
 
 Every node is a process on loopback, and messages have 32 bytes and QoS 0. A line of five nodes gives the first results,
 which are those of the node in the middle. For the pause, two relays connect a publisher with a subscriber, and the relay
-in use is suspended: its links then fall silent, and no connection is closed.
+in use is suspended: its links then fall silent, and no connection is closed. The pause is the longest gap between two
+arrivals after that. Ringcast encrypts its frames, whereas Zenoh, which needs the package eclipse-zenoh, uses plain TCP.
 """
 
 import argparse
@@ -21,12 +22,13 @@ from typing import Any
 import psutil
 
 from backend.research.bench.harness import add_write_option
-from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.research.bench.report import machine, peak_mb, publish_csv, table, three_digits
 from backend.research.line_process import LineProcess
 from backend.system.extras import how_to_install
 from backend.system.terminal import count
 from engine.core.errors import ScenarioError
 
+CSV = "benchmarks/node.csv"
 CONTENDERS = {"ringcast": "Ringcast, PSVR 2", "zenoh": "Zenoh", "zenoh-tuned": "Zenoh, lease of 3.2 s"}
 LINE, DIAMOND = ((0, 1), (1, 2), (2, 3), (3, 4)), ((0, 1), (0, 2), (1, 3), (2, 3))
 PACED_RATE, PROBE_RATE = 1000, 50
@@ -184,7 +186,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--faults", type=count, default=3, help="silent failures to measure (default %(default)s)"
     )
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -197,5 +199,5 @@ def measure(args: argparse.Namespace) -> int:
         if has_zenoh
         else f"Zenoh is not installed ({how_to_install('eclipse-zenoh')})"
     )
-    publish(f"{table(HEAD, rows)}\n\n{machine()}; {zenoh}.\n", "ringcast bench node --write docs", args.write)
+    publish_csv(f"{table(HEAD, rows)}\n\n{machine()}; {zenoh}.\n", CSV, args.write)
     return 0

@@ -1,7 +1,7 @@
 """Implements `ringcast bench protocols`: measure every protocol's time per event and memory on the compiled engine.
 
 Each run has its own process, which does what `ringcast run` does: it sets the run up, simulates it with digest and judges,
-and writes the report.
+and writes the report. Each time comes from a single run, and may be off by half.
 """
 
 import argparse
@@ -10,7 +10,7 @@ from itertools import product
 from typing import NamedTuple
 
 from backend.research.bench.harness import add_write_option, fresh_processes, machine_and_table
-from backend.research.bench.report import peak_mb, publish, three_digits
+from backend.research.bench.report import peak_mb, publish_csv, three_digits
 from backend.system.memory import available_bytes
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.documents import limits
@@ -19,7 +19,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
-MARK = "ringcast bench protocols --write docs"
+CSV = "benchmarks/protocols.csv"
 PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services and spec.nodes.can_compile]
 REFERENCE = "psvr"
 HEAD = ("protocol", "nodes", "events", "simulation, s", "ns/event", "× PSVR", "peak MB")
@@ -99,7 +99,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
     )
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -115,5 +115,5 @@ def measure(args: argparse.Namespace) -> int:
                 costs[protocol, nodes] = pool.submit(cost, protocol, nodes).result()
     clear_progress()
     rows = [row(protocol, nodes, costs) for protocol, nodes in costs]
-    publish(machine_and_table(HEAD, rows), MARK, args.write)
+    publish_csv(machine_and_table(HEAD, rows), CSV, args.write)
     return 0

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 
 from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
-from backend.research.bench.report import publish, three_digits
+from backend.research.bench.report import publish_csv, three_digits
 from backend.research.figures.psvr_11 import document
 from backend.system.terminal import clear_progress, seconds, show_progress
 from engine.run.run import Run
@@ -21,7 +21,7 @@ from engine.scenario.scenario import load_scenario
 NODES, SEED, WHOLE_S = 50, 1, 7200.0
 POWERS = (0.0, -10.0)  # dBm: the radio's own, at which most hear each other, and that of Fig. 11
 SLICES = 24
-MARK = "ringcast bench radio --write docs"
+CSV = "benchmarks/radio.csv"
 
 
 @dataclass
@@ -145,7 +145,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="the interpreted engine also simulates the whole run, which takes minutes",
     )
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -154,5 +154,5 @@ def measure(args: argparse.Namespace) -> int:
     stretch = 0.0 if args.whole else min(args.stretch, whole_s / 2)
     results = [measure_one(power, whole_s, stretch, show_progress) for power in POWERS]
     clear_progress()
-    publish(markdown(results), MARK, args.write)
+    publish_csv(markdown(results), CSV, args.write)
     return 0

@@ -1,18 +1,19 @@
-"""Formats the results of benchmarks as Markdown, and writes them into their sections of docs/performance.md."""
+"""Formats the results of benchmarks as Markdown, and writes them into docs/performance.md or docs/benchmarks."""
 
+import csv
 import os
 import platform
+import re
 import sys
 from collections.abc import Sequence
 from pathlib import Path
 
 import psutil
 
-from backend.system.outputs import output_folder
-
 if sys.platform == "darwin":
     import resource
 
+PAGE = "performance.md"
 LEFT_ALIGNED = ("case", "contender", "engine")
 
 
@@ -57,19 +58,37 @@ def table(head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
     )
 
 
-def report_folder(text: str) -> str:
-    """Parse the value of --write, and check that performance.md can be written in that folder."""
-    return text and str(output_folder(text, "performance.md"))
-
-
 def publish(text: str, mark: str, folder: str | None) -> None:
     """Print a report, and write it into performance.md in `folder`, if one is given."""
     sys.stdout.write(text)
     if folder:
-        page = Path(folder) / "performance.md"
+        page = Path(folder) / PAGE
         page.parent.mkdir(parents=True, exist_ok=True)
         replace_section(page, mark, text)
         sys.stdout.write(f"written: {page}\n")
+
+
+def publish_csv(text: str, file: str, folder: str | None) -> None:
+    """Print a report with one table, and write it into the CSV file `file` in `folder`, if a folder is given.
+
+    The lines around the table, such as the machine, become comments that start with #.
+    """
+    sys.stdout.write(text)
+    if not folder:
+        return
+    lines = [line for line in text.splitlines() if line]
+    head, _, *rows = (line.split("|")[1:-1] for line in lines if line.startswith("|"))
+    path = Path(folder) / file
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with path.open("w", encoding="utf-8", newline="") as out:
+        out.writelines(f"# {line}\n" for line in lines if not line.startswith("|"))
+        csv.writer(out, lineterminator="\n").writerows(map(_plain, row) for row in (head, *rows))
+    sys.stdout.write(f"written: {path}\n")
+
+
+def _plain(cell: str) -> str:
+    """Return a table's cell without padding, Markdown's emphasis and separators of thousands."""
+    return re.sub(r"[*`]|(?<=\d),(?=\d{3})", "", cell).strip()
 
 
 def replace_section(page: Path, mark: str, text: str) -> None:

@@ -1,6 +1,7 @@
 """Implements `ringcast bench summary`: measure the CPU time, tasks and memory of a large sweep's final summary.
 
-It summarises random results at two sizes that differ tenfold, and simulates nothing.
+It summarises random results at two sizes that differ tenfold, and simulates nothing. The CPU time covers the driver's
+Python and Java, which on `local[2]` includes the executor. The tasks are those of the stage that needs the most CPU time.
 """
 
 import argparse
@@ -10,11 +11,11 @@ import sys
 from typing import Any
 
 from backend.research.bench.harness import add_write_option, machine_and_table
-from backend.research.bench.report import publish, three_digits
+from backend.research.bench.report import publish_csv, three_digits
 from backend.system.extras import require
 from backend.system.terminal import clear_progress, count, show_progress
 
-MARK = "ringcast bench summary --write docs"
+CSV = "benchmarks/summary.csv"
 GROWTH = 10
 
 
@@ -24,7 +25,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--points", type=count, default=10, metavar="N", help=text)
     text = "runs of each combination at the smaller size (default: %(default)s)"
     parser.add_argument("--repetitions", type=count, default=10_000, metavar="N", help=text)
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def markdown(measured: list[dict[str, Any]]) -> str:
@@ -61,5 +62,5 @@ def measure(args: argparse.Namespace) -> int:
         if process.returncode:
             return process.returncode
         measured.append(json.loads(process.stdout))
-    publish(markdown(measured), MARK, args.write)
+    publish_csv(markdown(measured), CSV, args.write)
     return 0

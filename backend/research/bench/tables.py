@@ -1,6 +1,8 @@
 """Implements `ringcast bench tables`: compare the CPU time and memory of the tables on Spark with a plain sweep.
 
 It measures `ringcast.sweep_deliveries` and `ringcast.sweep_nodes`, and their join, at two sizes that differ tenfold.
+Each row is a single measurement on `local[1]` with Spark's default heap, so CPU times that differ by a fifth may be equal.
+The CPU time covers the driver, Java and the workers, and Java's peak memory includes the executor.
 """
 
 import argparse
@@ -10,11 +12,11 @@ import sys
 from typing import Any
 
 from backend.research.bench.harness import add_write_option, machine_and_table
-from backend.research.bench.report import publish, three_digits
+from backend.research.bench.report import publish_csv, three_digits
 from backend.system.extras import require
 from backend.system.terminal import clear_progress, count, show_progress
 
-MARK = "ringcast bench tables --write docs"
+CSV = "benchmarks/tables.csv"
 TITLES = {"sweep": "plain sweep", "deliveries": "deliveries", "nodes": "nodes", "join": "join"}
 GROWTH = 10
 
@@ -23,7 +25,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     text = "runs of the smaller size, each with about 10,000 deliveries, or 40,000 in the join (default: %(default)s)"
     parser.add_argument("--runs", type=count, default=20, metavar="N", help=text)
-    add_write_option(parser)
+    add_write_option(parser, [CSV])
 
 
 def markdown(measured: list[dict[str, Any]]) -> str:
@@ -59,5 +61,5 @@ def measure(args: argparse.Namespace) -> int:
             if process.returncode:
                 return process.returncode
             measured.append(json.loads(process.stdout))
-    publish(markdown(measured), MARK, args.write)
+    publish_csv(markdown(measured), CSV, args.write)
     return 0

@@ -67,6 +67,7 @@ def test_every_path_option_is_a_known_input_or_an_output_that_is_checked_in_adva
 
     (tmp_path / "performance.md").mkdir()
     for key in tables:
+        (tmp_path / "benchmarks" / f"{key.split()[1]}.csv").mkdir(parents=True)
         with pytest.raises(SystemExit, match="2"):
             bench.main([*key.split()[1:], str(tmp_path)])
         assert "--write: is a directory" in capsys.readouterr().err

@@ -130,6 +130,7 @@ def test_writing_results_replaces_only_the_marked_section_and_draws_a_reproducib
     (tmp_path / "images").mkdir()
     page, picture = engine_report.write(measured, tmp_path)
     fresh = page.read_text()
+    assert re.search(r"^\| PSVR +\| ringcast, interpreted +\| [\d.]+ +\|$", fresh, re.MULTILINE)
     page.write_text(f"before\n{fresh}after\n")
     engine_report.write(measured, tmp_path)
     assert page.read_text() == f"before\n{fresh}after\n"
@@ -198,15 +199,23 @@ def test_the_kernel_benchmark_beats_networkx_and_writes_its_own_section(
         assert [name for name, _ in rows] == ["**kernel**", "kernel, all five schemes", "networkx"]
         ours, _, theirs = (float(ratio.replace(",", "")) for _, ratio in rows)
         assert ours > 20 > theirs == 1
-    page = (tmp_path / "performance.md").read_text()
-    assert page.count("× networkx") == 1
-    report.replace_section(tmp_path / "performance.md", "another", "more\n")
-    report.replace_section(tmp_path / "performance.md", kernels.MARK, "less\n")
-    assert (
-        (tmp_path / "performance.md").read_text().startswith(f"<!-- measured: {kernels.MARK} -->\n\nless\n\n")
+    assert (tmp_path / kernels.CSV).read_text("utf-8").count("× networkx") == 1
+
+
+def test_a_report_replaces_only_its_own_section_of_the_page(tmp_path: Path) -> None:
+    for text, mark in (("old\n", "first"), ("more\n", "second"), ("new\n", "first")):
+        report.publish(text, mark, str(tmp_path))
+    assert (tmp_path / "performance.md").read_text("utf-8") == (
+        "<!-- measured: first -->\n\nnew\n\n<!-- /measured -->\n"
+        "<!-- measured: second -->\n\nmore\n\n<!-- /measured -->\n"
     )
-    assert "× networkx" not in (tmp_path / "performance.md").read_text()
-    assert (tmp_path / "performance.md").read_text().endswith("\n\nmore\n\n<!-- /measured -->\n")
+
+
+def test_a_csv_report_has_plain_cells_and_keeps_its_other_lines_as_comments(tmp_path: Path) -> None:
+    table = report.table(("engine", "set-up, s"), [("**compiled**", "1,234,567.5")])
+    report.publish_csv(f"Machine: X.\n\n{table}\n\nAll agree.\n", "benchmarks/x.csv", str(tmp_path))
+    written = (tmp_path / "benchmarks/x.csv").read_text("utf-8")
+    assert written == '# Machine: X.\n# All agree.\nengine,"set-up, s"\ncompiled,1234567.5\n'
 
 
 def test_the_kernel_benchmark_fails_if_the_counts_differ_from_networkx() -> None:
@@ -292,11 +301,8 @@ def test_the_scale_benchmark_simulates_until_the_network_is_legitimate(tmp_path:
 def test_the_protocols_benchmark_reports_time_per_event_relative_to_psvr(tmp_path: Path) -> None:
     argv = ["protocols", "--nodes", "30", "--protocols", "flooding", "psvr", "--write", str(tmp_path)]
     assert main(argv) == 0
-    lines = (tmp_path / "performance.md").read_text().splitlines()
-    rows = [
-        [cell.strip().replace(",", "") for cell in line.split("|")[1:-1]] for line in lines if "| 30 " in line
-    ]
-    flooding, psvr = rows
+    lines = (tmp_path / "benchmarks/protocols.csv").read_text("utf-8").splitlines()
+    flooding, psvr = (line.split(",") for line in lines[2:])
     assert (flooding[0], psvr[0], psvr[5]) == ("flooding", "psvr", "1.0")
     assert int(flooding[2]) < int(psvr[2])
     assert float(flooding[5]) == pytest.approx(float(flooding[4]) / float(psvr[4]), rel=0.02, abs=0.06)

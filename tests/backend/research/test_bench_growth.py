@@ -8,10 +8,8 @@ from backend.research.bench import main
 @pytest.mark.slow
 def test_the_growth_benchmark_shows_ten_times_the_flooding_messages_for_ten_times_the_nodes(tmp_path):
     assert main(["growth", "--nodes", "10", "--protocols", "flooding", "--write", str(tmp_path)]) == 0
-    (row,) = [
-        line for line in (tmp_path / "performance.md").read_text("utf-8").splitlines() if "flood" in line
-    ]
-    messages = float(row.split("|")[2])
+    _, _, row = (tmp_path / "benchmarks/growth.csv").read_text("utf-8").splitlines()
+    messages = float(row.split(",")[1])
     assert 9 < messages < 11, "in a flood every node sends once"
 
 

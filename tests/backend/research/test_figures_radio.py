@@ -297,7 +297,7 @@ def test_the_radio_benchmark_has_a_row_for_every_engine_and_power(
         ("-10", "interpreted", "5"),
     ]
     assert int(table[0][1]) > int(table[2][1])
-    assert (tmp_path / "performance.md").read_text("utf-8").count(f"<!-- measured: {radio.MARK} -->") == 1
+    assert (tmp_path / radio.CSV).read_text("utf-8").count(",compiled,") == 2
 
 
 @pytest.mark.slow

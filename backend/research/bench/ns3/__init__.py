@@ -1,5 +1,6 @@
 """Implements `ringcast bench ns3`: compare the results and speed of Ringcast's IEEE 802.15.4 radio with those of ns-3.
 
+Both simulators use the same positions, 0 dBm, no shadowing and a queue of 64 frames, and ignore signals below −106 dBm.
 It also measures the cost of a frame as the network grows, which needs no ns-3.
 """
 
@@ -14,12 +15,13 @@ from backend.research.bench.ns3 import traffic
 from backend.research.bench.ns3.agreement import DELAY_SHARE, DELIVERY_POINTS, Comparison
 from backend.research.bench.ns3.cases import CASES, HIDDEN, SEEDS, Case, Outcome, floods
 from backend.research.bench.ns3.program import Ns3, Ns3Error
-from backend.research.bench.report import machine, publish, table, three_digits
+from backend.research.bench.report import PAGE, machine, publish, publish_csv, table, three_digits
 from backend.system.terminal import clear_progress, show_progress
 from engine.radios.log_distance import LogDistance
 from engine.radios.radio import Radio
 
 PARTS = ("agreement", "speed", "growth")
+CSV = {"agreement": "benchmarks/ns3-agreement.csv", "growth": "benchmarks/ns3-growth.csv"}
 FLOODED_NODES, FLOODS = (50, 200, 1000), 20
 GROWING_NODES = (250, 1000, 4000, 8000)
 REPETITIONS = 3
@@ -136,7 +138,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     parser.add_argument("--only", choices=PARTS, help="one of the three tables; growth needs no ns-3")
     parser.add_argument("--quick", action="store_true", help="a few cases and small networks only")
-    add_write_option(parser, "the tables into DIR/performance.md")
+    add_write_option(parser, [PAGE, *CSV.values()])
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -157,10 +159,13 @@ def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
     """
 
     def show(part: str, text: str, beside: str = "") -> None:
-        """Print the table `text`, and write it into performance.md if --write was given. `beside` follows the machine."""
+        """Print the table `text`, and write it into its file if --write was given. `beside` follows the machine."""
         clear_progress()
-        mark = f"ringcast bench ns3 --only {part} --write docs"
-        publish(f"Machine: {machine()}.{beside}\n\n{text}", mark, args.write)
+        report = f"Machine: {machine()}.{beside}\n\n{text}"
+        if part in CSV:
+            publish_csv(report, CSV[part], args.write)
+        else:
+            publish(report, f"ringcast bench ns3 --only {part} --write docs", args.write)
         sys.stdout.write("\n")
 
     parts, agrees = [args.only] if args.only else PARTS, True
