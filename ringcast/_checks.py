@@ -27,6 +27,7 @@ from ringcast._plain import Converter
 class CheckResult:
     """The result of the checker. It is truthy if the protocol passed all cases.
 
+    ok, summary: whether all cases passed, and the outcome in a sentence.
     passed: how many cases passed, by promise.
     counterexample, link: the smallest failing scenario and its share link, if a case failed.
     searches: what each systematic search covered and held fixed, as in the JSON report.

@@ -77,9 +77,9 @@ class Run:
 
     @cached_property
     def deliveries(self) -> pd.DataFrame:
-        """A row for each publication and each subscriber that got it, also after the end. Unknown hops are NaN.
+        """A row for each publication and each subscriber that got it, also in the warm-up or after the end.
 
-        The rows include the publications of the warm-up.
+        Unknown hops are NaN.
         """
         import pandas as pd
 

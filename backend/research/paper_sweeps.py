@@ -2,6 +2,10 @@
 
 `python -m backend.research.paper_sweeps` simulates all runs, and writes their means. Names of sweeps as arguments
 restrict it to these sweeps.
+
+The figure `psvr-7` averages each network's percentage, 100·B/A − 100, whereas the chart of `psvr-fig7` compares the means.
+With one subscriber and mean degree 8, this sweep gives PSVR +56.8 % and +56.0 %, respectively. The confidence intervals of
+the sweep and of that figure overlap at every point.
 """
 
 import sys

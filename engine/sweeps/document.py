@@ -32,7 +32,7 @@ class SweepDocument(Part):
     """A sweep document, version 1."""
 
     version: Literal[1]
-    name: Annotated[str, Text(200)] = ""
+    name: Annotated[str, Text(200)] = Field(default="", description="the title of the results")
     base: dict[str, JsonValue] = Field(description="a scenario document; its seed is ignored")
     axes: tuple[Steps | Zip, ...] = Field(
         default=(), max_length=20, description="the axes; every combination of their values is a point"
@@ -40,7 +40,9 @@ class SweepDocument(Part):
     repetitions: Annotated[int, WholeNumber(1, 1_000_000, "seeds")] = Field(
         default=1, description="runs of every point, with seeds first_seed, first_seed + 1, …"
     )
-    first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = 1
+    first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
+        default=1, description="the seed of each point's first run"
+    )
     compare: Path | None = Field(default=None, description="the axis whose values are compared in pairs")
     metrics: tuple[MetricName, ...] = Field(
         default=(),
@@ -50,7 +52,7 @@ class SweepDocument(Part):
     goal: SweepGoal | None = Field(default=None, description="what makes a choice the best")
     method: Literal["auto", "compiled", "interpreted", "routes"] = Field(
         default="auto",
-        description="auto: compiled if the code is in the cache or compiling pays; routes: static kernels",
+        description="the engine; `auto` uses compiled code if it is in the cache or compiling pays",
     )
     timeout_s: Annotated[float, Number(0, 86_400, "seconds", open_low=True)] = Field(
         default=60.0,

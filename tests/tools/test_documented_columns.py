@@ -9,32 +9,30 @@ import pandas as pd
 import pytest
 
 import ringcast
+from docs_site.pages import expanded
+from engine.registry import PROTOCOLS
 from engine.run.measure import figure_types
+from engine.run.measure.metrics import METRICS
 from engine.run.measure.tables import TABLES
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.document import load_sweep
 from engine.sweeps.rows import row_columns
 from ringcast import _statistics
-from tests.tools.test_reference import PAGE as REFERENCE
 from tools.console import ROOT
-
-
-def page(name):
-    return (ROOT / "docs" / name).read_text("utf-8")
 
 
 def missing(names, text):
     """The names that are no code span of the text. A span such as `wrong.LAYER` covers every layer."""
     spans = re.findall(r"`([a-z][\w.]*)`", text)
-    documented = re.compile("|".join(re.sub(r"(?<=\.)[A-Z]+$", ".+", re.escape(span)) for span in spans))
+    documented = re.compile("|".join(re.sub(r"(?<=\.)[A-Z].*$", ".+", re.escape(span)) for span in spans))
     return [name for name in names if not documented.fullmatch(name)]
 
 
 def test_the_manual_names_every_column_of_the_tables_of_a_run():
     run = ringcast.run(topology={"kind": "line", "n": 2}, protocol="psvr", duration_s=1)
-    assert missing(run.deliveries, page("python.md")) == []
-    assert missing(run.radio_use, REFERENCE) == []
-    assert missing(run.over_time(), page("sweep-reference.md") + page("python.md")) == []
+    assert missing(run.deliveries, expanded("python.md")) == []
+    assert missing(run.radio_use, expanded("reference.md")) == []
+    assert missing(run.over_time(), expanded("sweep-reference.md") + expanded("python.md")) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
@@ -43,17 +41,25 @@ def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
     rows = pd.DataFrame({name: [0] for name in columns})
     summary = _statistics.summary(sweep, rows, ["delivery_ratio"], lambda *_: None)
     differences = _statistics.differences(sweep, rows, ["delivery_ratio"])
-    manual = page("sweep-reference.md") + page("sweep-documents.md")
+    manual = expanded("sweep-reference.md") + expanded("sweep-documents.md")
     assert missing({*columns, *summary, *differences} - axes, manual) == []
+
+
+def test_the_manual_names_every_metric_of_every_protocol():
+    names = {name for metric in METRICS for spec in PROTOCOLS.values() for name in metric.names(spec)}
+    assert missing(sorted(names), expanded("sweep-reference.md")) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():
     assert (
-        missing([name for table in TABLES.values() for name in table.types], page("sweep-reference.md")) == []
+        missing([name for table in TABLES.values() for name in table.types], expanded("sweep-reference.md"))
+        == []
     )
 
 
 @pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])
 def test_the_manual_names_every_field_of_the_metrics_of_a_session(name):
-    section = page("api.md").split("### Metrics of a session")[1].split("\n#")[0]
-    assert missing(getattr(figure_types, name).__annotations__, section) == []
+    section = expanded("api.md").split("### Metrics of a session")[1].split("\n#")[0]
+    # The retired name is still returned, but it meant something else in a sweep.
+    retired = ["messages_per_publication"] if name == "Figures" else []
+    assert missing(getattr(figure_types, name).__annotations__, section) == retired

@@ -3,6 +3,12 @@
 from typing import Literal, Self, TypeAlias
 
 NoteKind: TypeAlias = Literal["remark", "other-reading", "other-channel", "inactive-nodes", "offered-range"]
+"""What a note says about a file.
+
+remark: something was read in a certain way, or left out. other-reading: another format, header or choice of columns may be
+meant. other-channel: the trace has further radio channels. inactive-nodes: some nodes may not be on the air, or were left
+out by `active_only`. offered-range: the file has only positions, so `range_m` is a suggestion.
+"""
 NoteForm: TypeAlias = Literal["file", "network"]
 
 FORMS: dict[NoteKind, NoteForm | None] = {
