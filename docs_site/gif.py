@@ -5,7 +5,7 @@ from pathlib import Path
 
 from PIL import Image
 
-FRAME_MS, LAST_FRAME_MS = 50, 1200
+FRAME_MS, LAST_FRAME_MS = 100, 2000
 COLOURS = 47
 SAMPLES = 8
 

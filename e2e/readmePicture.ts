@@ -1,5 +1,5 @@
 /**
- * Records the README's moving picture: `make picture`. It shows the intervals of a publication in PSVR, a fault, and the healing.
+ * Records the README's moving picture: `make picture`. It shows PSVR's forwarding, the end of a lease, and the healing after a fault.
  *
  * The page runs on a fake clock, and the server simulates only up to the time of each frame. So a slow machine drops none.
  */
@@ -13,6 +13,8 @@ import { Server } from './server.ts'
 const FRAMES = 'build/frames'
 const FRAME_MS = 48 // three animation frames of the fake clock
 const PUBLISH = { do: 'publish', node: '12', channel: 'news' }
+/** Several transmissions of the publication serve only this subscriber. */
+const LEAVE = { do: 'unsubscribe', node: '22', channel: 'news' }
 /** This node relays the publication, and there is a way around it. */
 const FAIL = { do: 'fail-node', node: '10' }
 const START_S = 30
@@ -25,7 +27,12 @@ const SCENARIO = {
   seed: 1,
   radio: { kind: 'ideal', delay_s: 0.05 },
   protocol: { name: 'psvr', params: { lease_s: 4, forget_s: 12 } },
-  events: ['3', '8', '17', '21', '26'].map((node) => ({ t: 1, do: 'subscribe', node, channel: 'news' })),
+  events: ['3', '8', '17', '21', '22', '26'].map((node) => ({
+    t: 1,
+    do: 'subscribe',
+    node,
+    channel: 'news',
+  })),
   duration_s: 600,
 }
 
@@ -54,14 +61,24 @@ async function record(page: Page, url: string): Promise<void> {
     await page.waitForFunction((goal) => window.ringcast.t > goal - 1e-6 && !window.ringcast.playing, t)
   }
 
-  /** Saves this many screenshots, and advances the run at this speed between them. */
+  /** Advances the run at this speed for this many frames. Saves every second frame, to keep the file small. */
   async function film(frames: number, speed: number): Promise<void> {
     for (let i = 0; i < frames; i++) {
       await page.evaluate(stepTransitions, FRAME_MS)
       if (speed) await advance((speed * FRAME_MS) / 1000)
       await page.clock.runFor(FRAME_MS)
-      await page.screenshot({ path: `${FRAMES}/${String(frame++).padStart(4, '0')}.png`, clip: CLIP })
+      const path = `${FRAMES}/${String(frame).padStart(4, '0')}.png`
+      if (frame++ % 2) await page.screenshot({ path, clip: CLIP })
     }
+  }
+
+  /** Films at this speed, with a publication about every two seconds, until all nodes are correct. */
+  async function publishUntilCorrect(speed: number): Promise<void> {
+    do {
+      await film(1, speed)
+      command(PUBLISH)
+      await film(40 / speed - 1, speed)
+    } while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
   }
 
   await page.routeWebSocket(/\/ws\//, (route) => void (socket = route.connectToServer()))
@@ -72,21 +89,20 @@ async function record(page: Page, url: string): Promise<void> {
   await advance(START_S)
   await page.clock.runFor(5000)
 
+  // Forwarding
   command(PUBLISH)
   await film(60, 0.17)
-  await film(20, 0)
-  const ring = page.locator('[data-picture=overlay]')
-  await ring.press('e')
-  await ring.press('e')
-  await film(60, 0)
-  await ring.press('Escape')
-  await ring.blur()
+  await film(50, 0)
+
+  // Leases
+  command(LEAVE)
+  await publishUntilCorrect(2)
+  await film(10, 1)
+  await film(50, 0)
+
+  // Healing
   command(FAIL)
-  do {
-    await film(1, 4)
-    command(PUBLISH)
-    await film(9, 4)
-  } while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
+  await publishUntilCorrect(4)
   await film(10, 1)
   command(PUBLISH)
   await film(70, 0.17)

@@ -62,11 +62,11 @@ def test_the_totals_of_the_table_count_its_rows():
 def test_the_readme_quotes_the_totals_of_the_table():
     text = (ROOT / "README.md").read_text("utf-8")
     of_psvr = re.split(r'<a id="\w+" class="group">', TABLE)[1]
-    assert stated(text) == [tally(of_psvr), tally(papers_rows(), "psvr-7"), tally(papers_rows())]
+    assert stated(text) == [tally(of_psvr), tally(papers_rows())]
     assert "](docs/figures/verdicts.md)" in text
 
 
-def test_the_bound_of_figure_7_holds_with_the_default_shortcuts_as_the_readme_says():
+def test_the_bound_of_figure_7_holds_with_the_default_shortcuts_as_the_summary_says():
     default = next(x.default for x in protocol("psvr").params if x.name == "shortcuts")
     highs = [
         float(row["ci95_high"])
