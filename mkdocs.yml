@@ -47,7 +47,6 @@ nav:
       - traces.md
       - traffic.md
       - radios.md
-      - class-reference.md
       - sweep-reference.md
       - settings.md
       - api.md

@@ -11,6 +11,7 @@ from difflib import get_close_matches
 
 from backend.settings import ROOT
 from docs_site import (
+    authoring,
     browsers,
     command_line,
     comparison,
@@ -32,8 +33,10 @@ from docs_site.markup import SITE
 DOCS = ROOT / "docs"
 PARTS: dict[str, Callable[..., str]] = {
     "browsers": browsers.sentence,
+    "class": authoring.protocol_class,
     "commands": command_line.reference,
     "comparison": comparison.tables,
+    "declared": authoring.declared,
     "endpoints": endpoints.reference,
     "example": demo.example,
     "formats": file_formats.overview,

@@ -2,23 +2,31 @@
 
 from collections.abc import Iterable
 from types import NoneType
-from typing import get_args
+from typing import Any, get_args
 
 from pydantic.fields import FieldInfo
 
+from backend.catalogue.run_problems import Stop, WarningDetail
 from backend.live.wire.base import Strict
 from backend.live.wire.unions import CLIENT, ServerMessage
 from docs_site import field_table
 from docs_site.field_table import Model
 from docs_site.markup import blocks, plain, table
+from docs_site.typed_dicts import as_model
+from engine.run.measure.link_losses import LinkLosses, LossyLink
+from engine.run.measure.recovery_reading import RecoveryReading
+from engine.run.measure.repair_steps import RepairSteps, StepPeriod, StepTotals
 
 SERVER: tuple[Model, ...] = get_args(get_args(ServerMessage)[0])
+_FROM_ENGINE: tuple[Any, ...] = (RecoveryReading, RepairSteps, StepPeriod, StepTotals, LinkLosses, LossyLink)
+"""The typed dictionaries in the message `run`. The page links to the source of the longer descriptions, such as `Air`."""
 
 
 def reference(part: str) -> str:
     """Return a section for each message of the `client` or the `server`, or for each of the `objects` inside them."""
-    objects = _nested([*CLIENT, *SERVER])
+    objects = [*_nested([*CLIENT, *SERVER]), WarningDetail, Stop, *map(as_model, _FROM_ENGINE)]
     links = {model: f"[{_title(model)}](#{_anchor(model)})" for model in [*CLIENT, *SERVER, *objects]}
+    links |= {declared: links[as_model(declared)] for declared in _FROM_ENGINE}
     parts: dict[str, Iterable[Model]] = {"client": CLIENT, "server": SERVER, "objects": objects}
     return blocks(*(_section(model, links) for model in parts[part]))
 

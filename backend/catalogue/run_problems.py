@@ -38,7 +38,10 @@ class WarningDetail(Fixable):
 class Stop(Fixable):
     """Why a run cannot continue."""
 
-    kind: StopKind
+    kind: StopKind = Field(
+        description="message-storm: a plug-in's messages kept multiplying; code-error: its code raised another error; "
+        "scenario-error: a command could not take effect, or a table was too small"
+    )
     reason: str = Field(description="`text` as a clause that can follow a colon")
 
 

@@ -13,6 +13,9 @@ depend on the order of addition, and links of equal quality give the same routes
 A client has no radio link. `home[v]` is the router that it is attached to; a router is its own home. Between the two a
 message takes as long as a frame on an ideal radio, and gets lost only while the client is out of its router's range.
 Such a frame has the slot `access_slot(w)`.
+
+Routes ignore which links a protocol's neighbourhood accepts. Hash has such a layer, so a high `quality_in`, a short
+`hello_timeout_s` or a low `max_neighbours` can lose its routed messages.
 """
 
 from array import array

@@ -1,4 +1,8 @@
-"""Implements AODV's route discovery with expanding rings of requests. Section numbers refer to RFC 3561."""
+"""Implements AODV's route discovery with expanding rings of requests. Section numbers refer to RFC 3561.
+
+A discovery takes up to 22 s, or longer with a `timeout_factor` above 1 or more than ten requests a second. Nodes detect
+one-way links only on a radio that acknowledges frames.
+"""
 
 from engine.core.declare import NONE, Net
 from engine.core.search import where

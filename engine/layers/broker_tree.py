@@ -7,6 +7,8 @@ without this bound, parents might form a cycle. A broker that hears no round for
 hears of a smaller leader. Clients only listen, and keep a broker as long as they hear it.
 
 Stabilises: yes. Wrong leaders, rounds and parents last until `silence_s` has passed.
+
+Clients forward nothing, so the judges report wrong variables if the only path to a subscriber leads through a client.
 """
 
 from collections.abc import Callable

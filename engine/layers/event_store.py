@@ -9,6 +9,9 @@ A layer that uses this declares these fields, and adds STORE to its parameters:
     store_overflows: Annotated[Column[int], OVERWRITTEN]
 
 All functions take the layer's state, such as `st.routes`, as `table`.
+
+Storing does not save an event whose publisher cannot reach a broker, whose route has a broker that fails or has just
+restarted, or that the radio loses unnoticed.
 """
 
 from typing import Any

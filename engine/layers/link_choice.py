@@ -4,6 +4,8 @@ Every period a node orders its candidates by what their link is needed for, then
 C_N. Links in use come before unused links of the same need, so a link is never replaced only because another is better.
 Such a hello has `bar = GROUPED`, and its list ends in a TRAILER: group, branch, depth, status, parent, and whether the
 sender has room for another link. See `engine.layers.groups` for the groups.
+
+Links can keep changing if messages take longer than a hello period.
 """
 
 from __future__ import annotations

@@ -6,6 +6,8 @@ with a RECEIPT, and if none comes within the hello timeout, the router reports t
 The layer has the key `broker`, a rule for `Error`, the parameter LAZY, and this field:
 
     receipt_s: Annotated[Table[float], "node", RECEIPT_S]
+
+The judge counts a lazily ended subscription as wrong until a failed notification or its lease has removed it.
 """
 
 from typing import Annotated, Any, NamedTuple

@@ -1,7 +1,9 @@
 """Tells the modules of a protocol's author from libraries, and finds what a function uses of these modules.
 
 A plug-in file has private copies of the modules in its folder, whose names begin with `PRIVATE`. For a protocol from a
-script or a notebook, every Python module counts that belongs neither to a library nor to Python or Ringcast.
+script or a notebook, every Python module counts that belongs neither to a library nor to Python or Ringcast. A
+library is installed (but not as editable), comes from a zip file, or is PySpark. The code that a class uses from the
+author's modules enters the protocol's hash, travels to Spark's workers, and is checked for determinism.
 """
 
 import builtins

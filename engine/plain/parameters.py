@@ -1,4 +1,9 @@
-"""Finds the parameters of a protocol's class, which are its annotated class attributes with a default."""
+"""Finds the parameters of a protocol's class, which are its annotated class attributes with a default.
+
+A number's default range is 0 to 10⁹, or from -10⁹ for a negative default. A node reads its parameters when it starts, so a
+set of nodes does not change when nodes are removed or join. A single node must exist at the start of the run. A default
+such as 15 for a node is a name. Real nodes accept only names.
+"""
 
 from collections.abc import Set
 from enum import Enum

@@ -27,7 +27,11 @@ _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tupl
 
 
 def message(method: Method) -> Method:
-    """Declare a method as the handler of a message. Its arguments are `self`, the `sender`, and the values sent."""
+    """Declare a method as the handler of a message. Its arguments are `self`, the `sender`, and the values sent.
+
+    Arguments may be keyword-only, and dataclasses may be generic. NumPy's scalars arrive as Python's, and its integers as
+    nodes where `NodeId` is declared. Send an array as `array.tolist()`.
+    """
     if not callable(method):
         raise ProtocolBug("@message takes no arguments", remedy="Write @message on the line above the method")
     vars(method)["is_message"] = True
@@ -137,7 +141,7 @@ class Protocol(Readings):
     # --- hooks
 
     def start(self) -> None:
-        """Called at power-on and after each reboot, on a new object."""
+        """Called at power-on and after each reboot, which erases the node's attributes and timers."""
 
     def publish(self, p: Publication) -> None:
         """Called when the node's application publishes."""
@@ -206,7 +210,7 @@ class Protocol(Readings):
         return type(self._ringcast_all)(self, node)
 
     def deliver(self, p: Publication) -> None:
-        """Give a publication to the application. Nothing happens at the publisher, or without a subscription."""
+        """Give `p` to the application, except at the publisher or without a subscription. Repeating it is a duplicate."""
         given: object = p
         if not isinstance(given, Publication):
             remedy = "Pass the publication itself, as in self.deliver(p)"
@@ -224,24 +228,31 @@ class Protocol(Readings):
     def after(
         self, seconds: float | timedelta, function: Callable[..., object], *arguments: Any, **keywords: Any
     ) -> Timer:
-        """Call `function(*arguments, **keywords)` once, so many seconds from now."""
+        """Call the function once with the further arguments. Return a timer with `cancel()` and `is_pending`."""
         delay_s = _check_timer("after", seconds, 0.0, function)
         return _start_timer(self, delay_s, function, arguments, keywords, None)
 
     def every(
         self, seconds: float | timedelta, function: Callable[..., object], *arguments: Any, **keywords: Any
     ) -> Timer:
-        """Call `function(*arguments, **keywords)` with this period, first at a random moment within the first period."""
+        """Call the function periodically, first at a random moment within the period. Return a timer."""
         period_s = _check_timer("every", seconds, SHORTEST_PERIOD_S, function)
         first_s = period_s * self._ringcast_net.uniform(self._ringcast_id)  # or all nodes would send at once
         return _start_timer(self, first_s, function, arguments, keywords, period_s)
 
     def count(self, name: str, amount: float = 1) -> None:
-        """Add to the metric `count.NAME`, which sums over all nodes."""
+        """Add to the metric `count.NAME`, which sums over all nodes.
+
+        Metrics are differences of running totals. So a metric has no value after an infinite amount, or an amount so large
+        that adding to it changes nothing, even during the warm-up.
+        """
         self._ringcast_net.add_to_counter("count", name, amount, self._ringcast_id)
 
     def observe(self, name: str, value: float) -> None:
-        """Add a value to the metric `mean.NAME`, which is the mean of the values of all nodes."""
+        """Add a value to the metric `mean.NAME`, which is the mean of the values of all nodes.
+
+        For an average over time, call it in a periodic timer. A new timer changes the run, so prefer an existing timer.
+        """
         self._ringcast_net.add_to_counter("sum", name, value)
         self._ringcast_net.add_to_counter("observations", name, 1)
 

@@ -32,17 +32,20 @@ class Readings:
 
     @property
     def position(self) -> tuple[float, float]:
-        """The node's current x and y."""
+        """The node's current `(x, y)`. Store a copy under another name, because `self.position = …` would replace it."""
         found: tuple[float, float] = self._ringcast_net.position(self._ringcast_id)
         return found
 
     def snr_db(self, sender: NodeId | None) -> float | None:
-        """The signal-to-noise ratio of the frame from `sender` that is being handled, if the radio has one."""
+        """The signal-to-noise ratio of the frame from `sender` that is being handled, or None.
+
+        It includes fading, but not interference.
+        """
         found: float | None = self._ringcast_net.snr_db(self._ringcast_id, sender)
         return found
 
     def channel_busy(self) -> bool:
-        """Whether the radio senses a carrier now."""
+        """Whether the node is sending or senses a carrier now."""
         found: bool = self._ringcast_net.channel_busy(self._ringcast_id)
         return found
 
@@ -58,7 +61,11 @@ class Readings:
         return found
 
     def radio_slot_s(self) -> float:
-        """The time in which a node notices that a neighbour has begun to send."""
+        """The time in which a node notices that a neighbour has begun to send, as a unit for waiting.
+
+        It is the firmware's slot on LoRa, and the air time of 10 bytes on other shared media, where sleeping radios
+        multiply it by their time scale. Without a shared medium it is the link's delay, and on a real node 10 ms.
+        """
         found: float = self._ringcast_net.radio_slot_s()
         return found
 
@@ -74,7 +81,11 @@ class Readings:
         return str(names[number] if 0 <= number < len(names) else number)
 
     def withhold(self, p: Publication, reason: str) -> None:
-        """Tell *Why?* the reason why this node does not pass `p` on. The call has no effect on the run."""
+        """Tell *Why?* the reason why this node does not pass `p` on. The call has no effect on the run.
+
+        *Why?* quotes up to 120 characters, and replaces `{node}` and `{sender}` with names. A reason with `{node}` follows
+        "because" without quotation marks. No replay can confirm a publisher's own reason, so that follows a colon.
+        """
         given: tuple[object, object] = p, reason
         if not isinstance(given[0], Publication):
             _refuse_withholding(p, "a publication")
@@ -83,7 +94,10 @@ class Readings:
         self._ringcast_net.note_withheld(self._ringcast_id, python_number(p.id), reason)
 
     def send_failed(self, node: NodeId, name: str, arguments: tuple[Any, ...]) -> None:
-        """Called when the radio has given up `self.to(node).name(*arguments)`."""
+        """Called when the radio has given up `self.to(node).name(*arguments)`. Keep the names of the last two arguments.
+
+        A simulated radio does not call it if only acknowledgements were lost.
+        """
 
 
 def _refuse_withholding(given: object, expected: str) -> NoReturn:

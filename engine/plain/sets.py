@@ -2,6 +2,8 @@
 
 Python's own order depends on PYTHONHASHSEED, on the size of a machine word, and on what the set has held earlier. The last
 point affects even sets of numbers: a set that is restored from a snapshot may iterate in another order than its original.
+
+These sets are a subclass of `set`, so other modules must test for them with `isinstance`.
 """
 
 from collections.abc import Callable, Iterable, Iterator

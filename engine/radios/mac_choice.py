@@ -27,14 +27,32 @@ SIMPLE = "simple"
 
 
 class MacSettings(NamedTuple):
-    """The declaration of a MAC: its names, its rules, and the changes that it makes to the settings of its radio."""
+    """The declaration of a MAC: its names, its rules, and the changes that it makes to the settings of its radio.
+
+    The module `rules` has four functions, and may take those that it does not change from `engine.core.medium.medium`:
+
+    - `enqueue`: a node wants to send a frame.
+    - `continue_frame`: the time has come that the rules gave to `net.call_at`.
+    - `frame_loss`: a frame has ended. It returns why a receiver misses the frame, or NONE.
+    - `finish_transmission`: all receivers of the frame are known.
+
+    numba compiles them, so they use only numbers, loops and the tables of `net`, and draw from `net.chance(node)`.
+    Tables of their own need both engines to create, save and reset them; `git grep low_power_listening` shows where.
+    Rules that wait much longer than the backoffs need a `hop_scale`, and their own `slow_hop_s` in `MacChoice`.
+
+    A new setting needs its name in `own`, a field in `MacChoice`, and a field with a column constant at the end of
+    `Physical` (a real number) or `Mac` (a whole number). The form takes its label and unit from the name.
+    """
 
     name: str
     """The value of `mac` in documents."""
     title: str
     """Names the MAC in messages, as in "fixed by IEEE 802.15.4"."""
     presets: Mapping[str, Sequence[Preset]]
-    """What the web UI offers, by the `kind` of each radio model that has this MAC. The setting `mac` is added."""
+    """What the web UI offers, by the `kind` of each radio model that has this MAC. The setting `mac` is added.
+
+    Titles are unique. A summary on `log-distance` states the radio's `range_m()` in whole metres.
+    """
     label: str = ""
     """Names the MAC in the title of a compared run. The default is `title`."""
     family: str = ""
@@ -48,7 +66,7 @@ class MacSettings(NamedTuple):
     own: tuple[str, ...] = ()
     """The settings that all other MACs refuse. Each needs a field of the same name in `Physical` or `Mac`."""
     refused: tuple[str, ...] = ()
-    """The settings of the radio that mean nothing to this MAC."""
+    """The settings of the radio that mean nothing to this MAC. Their defaults still apply, unless they are `fixed`."""
     fixed: Mapping[str, Any] = {}
     defaults: Mapping[str, Any] = {}
     ranges: Mapping[str, WholeNumber] = {}

@@ -1,7 +1,7 @@
 /** Divides the web UI into its scripts. docs/architecture.md says what each script is for. */
 import type { Rolldown } from 'vite'
 
-/** The large parts that most visitors never open: the name of each script, and the modules that are its entries. */
+/** The parts of tens of kilobytes that most visitors never open: the name of each script, and the modules that are its entries. */
 const LARGE: Readonly<Record<string, readonly string[]>> = {
   setup: ['setup/SetupPanel.svelte'],
   editor: [

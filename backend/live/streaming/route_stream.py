@@ -1,4 +1,9 @@
-"""Streams routing entries and their latest change to the viewers who want them, and records only while there is one."""
+"""Streams routing entries and their latest change to the viewers who want them, and records only while there is one.
+
+Subscriptions and migrations are described only if they happen while such a viewer is connected. A missed unsubscription
+is replayed unless that takes more than 60,000 events. Above 2,000 nodes only `unsubscription` is sent, without entries,
+and all fields are null while a fault is hidden.
+"""
 
 from collections.abc import Sequence
 

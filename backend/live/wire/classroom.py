@@ -86,7 +86,10 @@ class ReopenPoll(Strict):
 
 
 class Vote(Strict):
-    """Answer the question. This replaces an earlier answer of the same voter."""
+    """Answer the question. This replaces an earlier answer of the same voter.
+
+    Repeat the vote on each new connection; it counts only once.
+    """
 
     type: Literal["vote"]
     poll: Short = Field(description="its id")

@@ -17,7 +17,9 @@ class Hello(Strict):
     type: Literal["hello"]
     v: int = Field(description="the version of this protocol, 1")
     token: Short | None = None
-    pieces: bool = Field(default=False, description="send long messages and frames as `pieces`")
+    pieces: bool = Field(
+        default=False, description="send messages and frames of more than about 16 kB as `pieces`"
+    )
     air: bool = Field(default=False, description="describe the latest publications in `air` and `intervals`")
     client: Short | None = Field(
         default=None,

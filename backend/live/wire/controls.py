@@ -63,7 +63,10 @@ Lines = dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(m
 
 
 class Breakpoints(Strict):
-    """From now on, pause the run after each event in which a rule executes one of these lines."""
+    """From now on, pause the run after each event in which a rule executes one of these lines.
+
+    Breakpoints never change the digest, and end with the connection.
+    """
 
     type: Literal["breakpoints"]
     lines: Lines = Field(max_length=50, description="as in `find`; without a file, there are no breakpoints")
@@ -72,7 +75,11 @@ class Breakpoints(Strict):
 
 
 class Find(Strict):
-    """Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message."""
+    """Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message.
+
+    The search covers at most 300 s ahead and 3 s of CPU time, and also stops at a rule that raises an error. The reply is
+    `done`, or an `error` if nothing matches or a later `find` replaces it.
+    """
 
     type: Literal["find"]
     ref: Ref
@@ -99,7 +106,10 @@ class Find(Strict):
 
 
 class Command(Strict):
-    """A scenario event without `t`: takes effect now and is appended to the document."""
+    """A scenario event without `t`: takes effect now and is appended to the document.
+
+    If a past time is shown, it first starts a new branch there.
+    """
 
     type: Literal["command"]
     ref: Ref
@@ -155,7 +165,10 @@ class Delete(Strict):
 
 
 class Compare(Strict):
-    """Simulate exactly these runs alongside the session's own run."""
+    """Simulate exactly these runs alongside the session's own run.
+
+    A run that the server cannot simulate has no track, but stays in the scenario and counts towards the limit.
+    """
 
     type: Literal["compare"]
     ref: Ref
@@ -195,4 +208,6 @@ class Linked(Outgoing):
     """The answer to `link`, with the share link."""
 
     type: Literal["linked"] = "linked"
-    fragment: str = Field(description="a share link's part after `#`")
+    fragment: str = Field(
+        description="a share link's part after `#`; it has no digest at 0 s, or directly after a step or command"
+    )

@@ -143,4 +143,8 @@ class Previewed(Outgoing):
     )
     by_chance: bool = Field(description="the radio loses messages at random, so this is one possible outcome")
     none: NoPreview | None = Field(description="why `outcomes` is empty, if a publication was asked for")
-    moved: PreviewedMove | None = Field(default=None, description="the links after the request's `move`")
+    moved: PreviewedMove | None = Field(
+        default=None,
+        description="the links after the request's `move`, even without a preview; null for a client, while a fault "
+        "is hidden or a poll is open, and in mobile networks that reuse neighbour slots",
+    )

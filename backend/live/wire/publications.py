@@ -33,7 +33,9 @@ class Publication(Outgoing):
     subscribers: list[SubscriberGroup] = Field(
         default=[], description="each subscriber but the publisher in exactly one group, by its state"
     )
-    delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
+    delivered: dict[str, Delivered] = Field(
+        description="the deliveries so far by node id, including late subscribers"
+    )
     duplicates: int = Field(description="the number of duplicate deliveries")
     messages: int = Field(
         description="the number of transmissions, which is incomplete if the route of a delivery is unknown"
@@ -55,7 +57,11 @@ class Publication(Outgoing):
 
 
 class AirNews(Outgoing):
-    """What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred."""
+    """What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred.
+
+    The server describes the four latest publications, if they were broadcast or the radio has air time, and only up to
+    2,000 nodes.
+    """
 
     type: Literal["air"] = "air"
     is_whole: bool = Field(description="false: append the lists to the lists that were sent before")

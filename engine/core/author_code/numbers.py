@@ -1,6 +1,11 @@
 """Converts the values of libraries such as NumPy to Python's own, which digests and snapshots can hold.
 
 It does not import NumPy, which Python in the browser may lack.
+
+A declared rule may read a global array as a constant table. If a layer's rules use NumPy, or import from outside Ringcast
+and the standard library, the interpreted engine converts the node's variables after each rule, which can make the layer
+several times slower. Until then NumPy's arithmetic applies: `uint8` overflows, `float32` rounds, and a division by zero
+does not raise. That engine stores rows as lists, so a rule must never replace a row with an array.
 """
 
 from datetime import timedelta

@@ -29,7 +29,8 @@ class RecoveryReading(TypedDict):
         Phase,
         Field(
             description="growing: the start-up lasts; healing: later errors last; relapse: chance has made layers "
-            "wrong whose times were final; unjudged: no layer has a judge, or nodes move in a run without a fault"
+            "wrong whose times were final; legitimate: all judged layers are correct; "
+            "unjudged: no layer has a judge, or nodes move in a run without a fault"
         ),
     ]
     kind: Annotated[Literal["start", "fault", "subscription"], Field(description="what opened the episode")]

@@ -7,6 +7,10 @@ movement, the start, the radio's losses or the latest command, none of which a r
 
 Such a replay may deliver only because it also avoids a fault: an earlier subscription passes before the loss burst that
 has destroyed the real subscription. So a fault is named too if a replay without that fault alone delivers.
+
+A subscription is late if a replay delivers in which it is made up to 30 s earlier; on a lossy radio, it must also be too
+late in a replay without losses. With losses, movement or a withheld copy, any change of the past can deliver by chance,
+so only the commands of the last 30 s are tried. These times are longer on a slow radio.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 The log decides which received copy a node forwards or delivers, but stores only hop counts. `Routes` is the same log for
 one publication, in which each stored count also remembers its frame. It has no rule of its own for waiting copies.
+
+A protocol's class reveals only the hop count of the copy that it uses, so another route of that length may be the real
+one.
 """
 
 from collections import defaultdict

@@ -63,7 +63,7 @@ export interface AirLoss {
   locked_on?: number;
 }
 
-/** What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred. */
+/** What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred. The server describes the four latest publications, if they were broadcast or the radio has air time, and only up to 2,000 nodes. */
 export interface AirNews {
   type: 'air';
   /** false: append the lists to the lists that were sent before */
@@ -194,7 +194,7 @@ export interface Branches {
   others: Branch[];
 }
 
-/** From now on, pause the run after each event in which a rule executes one of these lines. */
+/** From now on, pause the run after each event in which a rule executes one of these lines. Breakpoints never change the digest, and end with the connection. */
 export interface Breakpoints {
   type: 'breakpoints';
   /** as in `find`; without a file, there are no breakpoints */
@@ -394,7 +394,7 @@ export interface CodePlace {
   line: number;
 }
 
-/** A scenario event without `t`: takes effect now and is appended to the document. */
+/** A scenario event without `t`: takes effect now and is appended to the document. If a past time is shown, it first starts a new branch there. */
 export interface Command {
   type: 'command';
   /** chosen by the browser, repeated in the answer */
@@ -417,7 +417,7 @@ export interface CommandEffect {
   targets: string[][];
 }
 
-/** Simulate exactly these runs alongside the session's own run. */
+/** Simulate exactly these runs alongside the session's own run. A run that the server cannot simulate has no track, but stays in the scenario and counts towards the limit. */
 export interface Compare {
   type: 'compare';
   /** chosen by the browser, repeated in the answer */
@@ -1039,7 +1039,7 @@ export interface FilePreview {
   allowed: string;
 }
 
-/** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. */
+/** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. The search covers at most 300 s ahead and 3 s of CPU time, and also stops at a rule that raises an error. The reply is `done`, or an `error` if nothing matches or a later `find` replaces it. */
 export interface Find {
   type: 'find';
   /** chosen by the browser, repeated in the answer */
@@ -1212,7 +1212,7 @@ export interface Hello {
   /** the version of this protocol, 1 */
   v: number;
   token?: string | null;
-  /** send long messages and frames as `pieces` */
+  /** send messages and frames of more than about 16 kB as `pieces` */
   pieces?: boolean;
   /** describe the latest publications in `air` and `intervals` */
   air?: boolean;
@@ -1559,7 +1559,7 @@ export interface LinkLosses {
 /** The answer to `link`, with the share link. */
 export interface Linked {
   type: 'linked';
-  /** a share link's part after `#` */
+  /** a share link's part after `#`; it has no digest at 0 s, or directly after a step or command */
   fragment: string;
 }
 
@@ -2172,7 +2172,7 @@ export interface Previewed {
   by_chance: boolean;
   /** why `outcomes` is empty, if a publication was asked for */
   none: NoPreview | null;
-  /** the links after the request's `move` */
+  /** the links after the request's `move`, even without a preview; null for a client, while a fault is hidden or a poll is open, and in mobile networks that reuse neighbour slots */
   moved: PreviewedMove | null;
 }
 
@@ -2351,7 +2351,7 @@ export interface Publication {
   data: unknown;
   /** each subscriber but the publisher in exactly one group, by its state */
   subscribers: SubscriberGroup[];
-  /** the deliveries so far, by subscriber id */
+  /** the deliveries so far by node id, including late subscribers */
   delivered: Record<string, Delivered>;
   /** the number of duplicate deliveries */
   duplicates: number;
@@ -2471,7 +2471,7 @@ export interface Recovery {
 
 /** The state of the latest recovery, with the times of its episode in the report. */
 export interface RecoveryReading {
-  /** growing: the start-up lasts; healing: later errors last; relapse: chance has made layers wrong whose times were final; unjudged: no layer has a judge, or nodes move in a run without a fault */
+  /** growing: the start-up lasts; healing: later errors last; relapse: chance has made layers wrong whose times were final; legitimate: all judged layers are correct; unjudged: no layer has a judge, or nodes move in a run without a fault */
   phase: 'growing' | 'healing' | 'legitimate' | 'relapse' | 'unjudged';
   /** what opened the episode */
   kind: 'start' | 'fault' | 'subscription';
@@ -3137,6 +3137,7 @@ export interface Stop {
   form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
   /** the setting to change in `form`; null: no single setting */
   field: string | null;
+  /** message-storm: a plug-in's messages kept multiplying; code-error: its code raised another error; scenario-error: a command could not take effect, or a table was too small */
   kind: 'message-storm' | 'code-error' | 'scenario-error';
   /** `text` as a clause that can follow a colon */
   reason: string;
@@ -3619,7 +3620,7 @@ export interface VerdictAnswer {
   verdict: Verdict | null;
 }
 
-/** Answer the question. This replaces an earlier answer of the same voter. */
+/** Answer the question. This replaces an earlier answer of the same voter. Repeat the vote on each new connection; it counts only once. */
 export interface Vote {
   type: 'vote';
   /** its id */

@@ -98,6 +98,10 @@ def atlas_outcomes(most: int, every: int) -> Counter[tuple[bool, bool]]:
 def test_most_small_graphs_that_can_stay_connected_under_a_neighbour_limit_do_so(
     most: int, share: float, every: int
 ) -> None:
+    """The long case tries all graphs with up to seven nodes, each with one numbering and one seed.
+
+    The nodes connect 752 of 840 graphs with C_N = 2, 863 of 865 with C_N = 3, and all graphs with C_N = 4 or 5.
+    """
     outcomes = atlas_outcomes(most, every)
     print(f"C_N = {most}: {outcomes[True, True]} of {outcomes[True, True] + outcomes[True, False]} connected")  # noqa: T201
     assert outcomes[True, True] >= share * (outcomes[True, True] + outcomes[True, False]) > 0
