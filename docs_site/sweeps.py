@@ -34,8 +34,6 @@ FAMILIES = {
     "observed": (["NAME"], "a value"),
 }
 """For each family of metrics, the endings of its columns, and the words for `{}` in its title."""
-RETIRED = {"messages_per_publication"}
-"""A session still returns this field, but the name meant something else in a sweep, so the manual does not offer it."""
 
 
 def document_fields(part: str = "document") -> str:
@@ -74,7 +72,7 @@ def obstacles() -> str:
 
 def session_fields() -> str:
     """Return the names of the fields of a session's metrics, whose meanings are in the OpenAPI description."""
-    names = _codes(name for name in Figures.__annotations__ if name not in RETIRED)
+    names = _codes(Figures.__annotations__)
     return blocks(
         f"OpenAPI describes all fields under `Figures`: {names}.",
         f"Each of the `healings` has {_codes(HealingFigures.__annotations__)}. "

@@ -26,7 +26,12 @@ from tests.released.support import (
     viewer_of,
     without,
 )
-from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn, without_withdrawn_warnings
+from tests.released.withdrawn import (
+    with_withdrawn_lists,
+    without_withdrawn,
+    without_withdrawn_figures,
+    without_withdrawn_warnings,
+)
 
 WITHDRAWN_FLAGS = dict.fromkeys(
     ("bench", "bench interpreted"), frozenset({"--memory-nodes", "--nodes", "--repeat"})
@@ -117,6 +122,8 @@ def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     now = spelt_out(get(server_of(version), name).json())
     if name.endswith("/warnings"):
         now, then = by_kind(now), without_withdrawn_warnings(then)
+    if name.endswith(("/figures", "/comparison")):
+        then = without_withdrawn_figures(then)
     if name in START_UPS:
         (run, right), then = START_UPS[name], deepcopy(then)
         (then["values"]["runs"][run] if run else then["values"])["healings"][0] |= right

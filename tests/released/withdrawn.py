@@ -1,10 +1,12 @@
 """Lists what version 3.0.0 has withdrawn from the HTTP and WebSocket APIs. The released files still record it."""
 
 from tests.backend.support import subscribers_in
+from tests.released.support import without
 
 WITHDRAWN = {
     "client reset": ("type",),
     "server welcome": ("selected",),
+    "Figures": ("messages_per_publication",),
     "Proposal": ("selected",),
     "MeshProposal": ("unsuited", "stated", "params", "roles", "workload"),
     "server run": ("repair",),
@@ -40,6 +42,14 @@ def without_withdrawn_of_mesh(then):
     keys = [key for key in then["keys"] if not key.startswith(tuple(f".mesh.{name}" for name in gone))]
     mesh = {name: x for name, x in then["values"]["mesh"].items() if name not in gone}
     return then | {"keys": keys, "values": then["values"] | {"mesh": mesh}}
+
+
+def without_withdrawn_figures(then):
+    """Return a recorded answer without the withdrawn field of a session's metrics. Before 2.4.0, it is a list of keys."""
+    (gone,) = WITHDRAWN["Figures"]
+    if isinstance(then, list):
+        return [key for key in then if not key.endswith(f".{gone}")]
+    return then | {"keys": without_withdrawn_figures(then["keys"]), "values": without(then["values"], gone)}
 
 
 def with_withdrawn_lists(outcome):

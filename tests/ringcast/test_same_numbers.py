@@ -103,7 +103,7 @@ def test_the_costs_per_publication_with_and_without_control_messages_have_two_na
     run = play(scenario)
     row, compared, hellos = sweep_row(scenario, names), figures(run), run.counts["HELLO"]
     assert [row[name] for name in names] == [4, 4 + hellos / 2]
-    assert compared["metrics"]["transmissions_per_publication"] == compared["messages_per_publication"] == 4
+    assert compared["metrics"]["transmissions_per_publication"] == 4
     with pytest.raises(ringcast.ScenarioError) as error:
         sweep_row(scenario, ["message_per_publication"])
     assert "all_messages_per_publication" in str(error.value)

@@ -60,6 +60,4 @@ def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():
 @pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])
 def test_the_manual_names_every_field_of_the_metrics_of_a_session(name):
     section = expanded("api.md").split("### Metrics of a session")[1].split("\n#")[0]
-    # The retired name is still returned, but it meant something else in a sweep.
-    retired = ["messages_per_publication"] if name == "Figures" else []
-    assert missing(getattr(figure_types, name).__annotations__, section) == retired
+    assert missing(getattr(figure_types, name).__annotations__, section) == []

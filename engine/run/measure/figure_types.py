@@ -157,10 +157,6 @@ class Figures(TypedDict):
             ),
         ]
     ]
-    messages_per_publication: Annotated[
-        float | None,
-        Field(description="the metric `transmissions_per_publication`, without control messages"),
-    ]
     messages_per_subscription: Annotated[
         float | None,
         Field(

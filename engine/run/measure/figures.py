@@ -124,7 +124,6 @@ def _figures(
         "settled": standing.settled,
         "metrics": {name: values[name] for name in shown},
         # These fields repeat metrics, some under an older name.
-        "messages_per_publication": values["transmissions_per_publication"],
         "messages_per_subscription": values["transmissions_per_subscription"],
         "last_delivery_s": values["last_delivery_s"],
         "delay_p95_s": values["delay_s.p95"],

@@ -954,8 +954,6 @@ export interface Figures {
   incomparable?: Record<string, Incomparable> | null;
   /** the cost, delays and duplicates of the publications that are final in this run; only while none of them is final in all compared runs */
   preliminary?: Record<string, number | null> | null;
-  /** the metric `transmissions_per_publication`, without control messages */
-  messages_per_publication: number | null;
   /** messages per subscription and minute: an equal share of all subscription messages */
   messages_per_subscription: number | null;
   /** from publishing to the last subscriber, on average over all publications that reached one */

@@ -18,7 +18,7 @@ def test_session_metrics_report_deliveries_overhead_and_faults(server: Serving) 
     wait_for(lambda: server.http.get(f"/api/sessions/{session['id']}").json()["t"] == 30, "the replay")
     found = server.http.get(f"/api/sessions/{session['id']}/figures").json()
     assert (found["t"], found["publications"], found["delivered"]) == (30, 1, 1)
-    assert found["messages_per_publication"] == 4
+    assert found["metrics"]["transmissions_per_publication"] == 4
     assert found["upkeep_per_s"] > 0
     start, fault = found["healings"]
     assert start["cause"] is None

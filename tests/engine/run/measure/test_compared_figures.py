@@ -36,7 +36,7 @@ def figures_of(entries):
     took = [max(times) - t for t, times in arrivals if times]
     return {
         "duplicates": sum(e["duplicates"] for e in entries),
-        "messages_per_publication": fmean(e["messages"] for e in entries) if entries else None,
+        "transmissions_per_publication": fmean(e["messages"] for e in entries) if entries else None,
         "last_delivery_s": fmean(took) if took else None,
     }
 
@@ -63,7 +63,7 @@ def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(se
         """Return whether the metrics `found` equal those of the publications `chosen` in the reports `known`."""
         expected = (figures_of([report[k] for k in chosen]) for report in known)
         return all(
-            {name: own[name] for name in want} == pytest.approx(want, abs=1e-6)
+            {name: own["metrics"][name] for name in want} == pytest.approx(want, abs=1e-6)
             for own, want in zip(found, expected, strict=True)
         )
 

@@ -53,7 +53,7 @@ def test_the_comparison_metrics_match_a_recount_from_the_trace(protocol: str) ->
     for record in records:
         if record[0] == SEND:
             sent[run.protocol.messages[record[6]].shape] += 1
-    assert found["messages_per_publication"] == sent["publication"] / len(PUBLISHED)
+    assert found["metrics"]["transmissions_per_publication"] == sent["publication"] / len(PUBLISHED)
     assert found["upkeep_per_s"] == (sent["subscription"] + sent["structure"]) / END_S
     assert found["subscription_upkeep_per_s"] == sent["subscription"] / END_S
     minutes = (70 + 50 + 50) / 60  # 7 unsubscribes at 70
@@ -132,7 +132,7 @@ def test_deliveries_in_transit_count_as_awaited_and_not_as_delivered() -> None:
 
 def test_rates_and_averages_are_none_before_the_run_starts() -> None:
     found = figures(Run(load_scenario(document("psvr"))))
-    assert found["upkeep_per_s"] is found["messages_per_publication"] is None
+    assert found["upkeep_per_s"] is found["metrics"]["transmissions_per_publication"] is None
     assert found["messages_per_subscription"] is None
     assert [(healing["healed"], healing["seconds"]) for healing in found["healings"]] == [(False, 0)]
 

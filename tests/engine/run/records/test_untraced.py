@@ -151,7 +151,7 @@ def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer,
     )
     assert [row[name] for name in unknown] == [None] * 5
     assert (row["delivery_ratio"], reason in row["warnings"]) == (1, True)
-    assert figures(run._played.run)["messages_per_publication"] is None
+    assert figures(run._played.run)["metrics"]["transmissions_per_publication"] is None
 
 
 @pytest.mark.filterwarnings("ignore:Hops")
