@@ -27,7 +27,6 @@ nav:
       - Comparison: comparison.md
       - Promises and the checker: checker.md
       - From PSVR to PSVR 2: psvr2.md
-      - on-path.md
   - Measure:
       - sweeps.md
       - sweep-documents.md

@@ -53,7 +53,7 @@ def steps(protocol: str) -> str:
         "`handle_pub_as_printed`, which has both errors. The engine restarts the two periodic timers.",
         *(table((title, "function", "look for"), map(_row, rows)) for title, rows in STEPS.items()),
         "Ringcast adds a third rule for shortcuts, which the paper does not have: with "
-        "[`shortcuts = on-path`](../on-path.md), a publication in a correct network never needs more "
+        "[`shortcuts = on-path`](../psvr2.md#on-path-shortcuts), a publication in a correct network never needs more "
         "transmissions than on the tree.",
     )
 

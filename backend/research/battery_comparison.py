@@ -1,6 +1,10 @@
 """Tunes protocols for sleeping radios, and measures the results for battery-powered nodes in docs/comparison.md.
 
 `python -m backend.research.battery_comparison` prints every candidate, and writes the means of the best candidates.
+
+The best candidate has the longest life among those that deliver 95 % without overload on three other seeds. On the
+reported seeds, MPL delivers slightly less at the higher rate. Flooding without hellos is MPL without suppression,
+repetitions and control messages.
 """
 
 import csv

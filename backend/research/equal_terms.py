@@ -1,6 +1,9 @@
 """Measures how much of PSVR 2's lead in docs/comparison.md is left with equal timers and without fallback flooding.
 
 `python -m backend.research.equal_terms` simulates both variants with the seeds of the figure `systems`.
+
+PSVR keeps Ringcast's early renewals. Without its fallback, PSVR 2 still tries another neighbour if a publication is not
+acknowledged.
 """
 
 from typing import Any

@@ -4,6 +4,10 @@
 `python -m backend.research.failure_map cause` simulates the same failures with two settings of PSVR. It prints the losses
 by the number of subscribers that get other ring positions, and for the times during and after the ring's renumbering.
 `python -m backend.research.failure_map count` writes how many failures are notable for each protocol of VARIANTS.
+
+Only 11 of the 210 failures are notable because they partition the network. PSVR's loss grows with the number of
+subscribers that get new positions, and is highest during the renumbering. Faster renewals mainly remove the loss after
+it. The results are for one choice of publishers and subscribers.
 """
 
 import json

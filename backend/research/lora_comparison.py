@@ -2,6 +2,10 @@
 
 `python -m backend.research.lora_comparison` writes the comparison's sweep, simulates all runs, and writes their means.
 The settings of `system_sweeps` last four minutes and use periods of a second, which does not suit this radio.
+
+The protocols get half an hour to build their routes, and the results cover the second half hour. The air time includes
+control overhead, but not the 2.4 % of tuned MPL's deliveries that come later. In managed flooding, silent nodes cause
+more losses than the hop limit; its variant `only routers` is flooding without hellos.
 """
 
 import json

@@ -6,6 +6,11 @@ restrict it to these sweeps.
 The figure `psvr-7` averages each network's percentage, 100·B/A − 100, whereas the chart of `psvr-fig7` compares the means.
 With one subscriber and mean degree 8, this sweep gives PSVR +56.8 % and +56.0 %, respectively. The confidence intervals of
 the sweep and of that figure overlap at every point.
+
+The papers do not say how RingPS refills an expired entry. Ringcast takes the next SUB, which can come from a distant
+subscriber, so closer subscribers are skipped until they renew; that causes more than half of its losses. Nor do they say
+how Shen's subscriptions end, so Ringcast removes them with the regular exchange of tables. The total of all messages
+favours PSVR 2, whose lower layers repeat their state less often by default.
 """
 
 import sys

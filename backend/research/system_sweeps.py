@@ -2,6 +2,10 @@
 
 Each sweep varies the tuning scenario, with other seeds. Each protocol runs with its defaults, and again with its tuned
 parameters if those differ.
+
+Hash uses multicast only on the lattice, and elsewhere sends a copy to each subscriber. Only MFT-PubSub, Phoenix and
+Simple Routing tell mobile clients from brokers. The ideal radio retransmits nothing at 30 % loss, whereas a real radio
+would help the protocols that send unicasts. AODV and MPL have no judge, and so no recovery time.
 """
 
 import json

@@ -2,6 +2,9 @@
 
 `python -m backend.research.winner_maps DIR` runs the six sweeps with `ringcast sweep`, and writes the engine's verdicts.
 It keeps the runs in DIR, so a second call continues them. Further arguments, such as `--master`, go to `ringcast sweep`.
+
+On IEEE 802.15.4 there is no shadowing, and the traffic starts 48 s later, so that lost subscriptions have been repaired.
+In the dense networks of the second map, the fastest timers make the ring overload that radio.
 """
 
 import csv

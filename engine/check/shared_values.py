@@ -5,6 +5,8 @@ rule runs, such as a change through an alias or through a library function. It k
 dictionary and object that the rule can reach by name. Most rules reach none, and then nothing has to be compared.
 
 The methods of a protocol's class reach that class through `self`, so the attributes of its classes are compared too.
+
+Changes to a shared iterator, or to a shared object with `__slots__`, are not detected.
 """
 
 import sys

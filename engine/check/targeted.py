@@ -8,6 +8,9 @@ more than a table holds, uses every channel, repeats requests, subscribes in a d
 leave, or publishes for a disconnected subscriber.
 
 Each case runs only if the protocol makes the promise that it needs.
+
+A corruption with plausible values writes the same value into every entry of a variable. Stored publications are required
+only after a single outage of a settled network.
 """
 
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,7 @@
 """Decides which neighbours a copy may jump to under each value of the parameter `shortcuts`.
 
 Source: PSVR Def. 2 (`all-links`), and its §3 and Fig. 4 (`non-tree`). The rule `on-path` is Ringcast's addition, and
-docs/on-path.md proves its bound.
+docs/psvr2.md proves its bound.
 """
 
 from engine.core.declare import Param

@@ -12,6 +12,11 @@ and holds the others fixed:
 All families run the protocol's rules on the interpreted engine, through a `bench` that can save and restore its state.
 None of them can report a failure by itself: the `referee` simulates each suspicious schedule as an ordinary scenario, and
 judges it by the ordinary model. Every limit is a number of states or cases, so the results do not depend on the machine.
+
+The searches are separate: no case combines a fault with a late message, or reorders messages on more than four nodes. The
+network is settled before a schedule begins, clients do not fail, and no request is repeated. A publication is watched for
+a limited time, so a late duplicate can be missed. Only `phases` tests the deadline `subscribe_s`, and it is left out for
+a class, whose timers fire at their ordinary times.
 """
 
 from collections.abc import Generator, Sequence

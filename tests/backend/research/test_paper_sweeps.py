@@ -11,6 +11,7 @@ from backend.research import paper_sweeps as papers
 from backend.research.figures import psvr_7, psvr_8, psvr_8_claims
 from backend.research.figures.systems_runs import sweep
 from backend.settings import ROOT
+from docs_site import comparison_variants
 from engine.protocols import ringps
 from engine.run.batch import play_one, varied
 from engine.scenario.scenario import load_scenario
@@ -126,7 +127,7 @@ def test_most_of_ringps_losses_under_churn_come_from_how_we_refill_an_expired_en
 
 def test_the_manual_shows_the_stored_results_of_subscription_changes():
     manual, stored = (
-        (ROOT / "docs" / "comparison.md").read_text("utf-8"),
+        comparison_variants.subscription_changes(),
         rows_of(papers.data(papers.CHANGES)),
     )
 

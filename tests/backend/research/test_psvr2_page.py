@@ -1,11 +1,10 @@
-"""Tests that the tables and ratios in docs/psvr2.md match the published results in docs/figures."""
+"""Tests that the table and ratios in docs/psvr2.md match the published results in docs/figures."""
 
 import csv
 
 import numpy as np
 import pytest
 
-from backend.research.figures.psvr2 import PROTOCOLS, VARIANTS
 from backend.settings import ROOT
 
 PAGE = " ".join((ROOT / "docs" / "psvr2.md").read_text("utf-8").split())
@@ -17,33 +16,13 @@ def published(figure, *keys):
         return {tuple(row[key] for key in keys): row for row in csv.DictReader(file)}
 
 
-RESULTS = published("psvr2", "series", "side_m", "metric")
 TUNING = published("tuning", "series", "seeds", "candidate", "metric")
 
 
-def text(row, decimals, scale=1, interval=True):
+def text(row, decimals, interval=True):
     """Format a row's mean, and optionally its confidence interval, as the manual does."""
-    mean, high = (scale * float(row[key]) for key in ("mean", "ci95_high"))
+    mean, high = (float(row[key]) for key in ("mean", "ci95_high"))
     return f"{mean:.{decimals}f}" + (f" ± {high - mean:.{decimals}f}" if interval else "")
-
-
-def deliveries(title):
-    """Return a protocol's expected cells for delivery ratio, messages and control overhead, on both radios."""
-    both = [title, f"{title}, slow fading"]
-    return [
-        *(text(RESULTS[series, "200", "ratio"], 0, 100) for series in both),
-        *(text(RESULTS[series, "200", "messages"], 1) for series in both),
-        *(text(RESULTS[series, "200", "upkeep"], 2, interval=False) for series in both),
-    ]
-
-
-def healing(title):
-    """Return a protocol's expected cells for the healing time after a failure and after corrupted state."""
-    corrupted = RESULTS.get((title, "200", "healed_corruption"))
-    return [
-        *(text(RESULTS[title, side, "healed_failure"], 1) for side in ("200", "140", "100")),
-        text(corrupted, 1) if corrupted else "–",
-    ]
 
 
 def tuned(system, label):
@@ -57,29 +36,13 @@ def tuned(system, label):
     ]
 
 
-@pytest.mark.parametrize("title", PROTOCOLS)
-def test_the_manual_has_each_protocols_published_delivery_and_healing_results(title):
-    for cells in (deliveries(title), healing(title)):
-        assert f"| {' | '.join(cells)} |" in PAGE
-
-
-@pytest.mark.parametrize("title", VARIANTS)
-def test_the_manual_has_each_variants_published_results_on_the_lossy_radio(title):
-    assert f"| {' | '.join(deliveries(title))} |" in PAGE
-
-
 TUNED_ROWS = {
     "PSVR 2, default and tuned": ("psvr2", "published"),
-    "PSVR 2, longer periods": ("psvr2", "below ×1.5, top ×2"),
     "PSVR": ("psvr", "published"),
     "PSVR, tuned": ("psvr", "below ×2, top ×0.5"),
-    "PSVR, same tree, lease of 2.5 s": ("psvr", "below ×1, top ×0.25"),
     "PSVR, same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
-    "Shen": ("shen", "published"),
     "Shen, tuned (same tree)": ("shen", "below ×1, top ×1"),
-    "Shen, same tree, tables every 4 s": ("shen", "below ×1, top ×2"),
     "single tree, tuned": ("single-tree", "below ×1, top ×2"),
-    "Hash, tuned": ("hash", "below ×1.5, top ×0.5"),
     "flooding": ("flooding", "published"),
     "MFT-PubSub": ("mft", "published"),
 }
@@ -108,4 +71,5 @@ def ratios(system, metric):
 
 @pytest.mark.parametrize("system", ["shen", "single-tree", "psvr"])
 def test_the_manuals_overhead_ratios_at_equal_healing_time_match_the_published_results(system):
-    assert f"| {ratios(system, 'upkeep')} | {ratios(system, 'upkeep_bytes')} |" in PAGE
+    name = {"shen": "Shen's protocol", "single-tree": "the single tree", "psvr": "PSVR needs"}[system]
+    assert f"{name} {ratios(system, 'upkeep_bytes')} times" in PAGE

@@ -1,6 +1,9 @@
 """Compares managed flooding on LoRa with Meshtasticator, by replaying its publications.
 
 `python -m tests.engine.protocols.test_meshtasticator` prints the table of docs/trust.md.
+
+In Meshtasticator a withdrawn frame blocks the queue until its wait ends, and a reception does not restart the wait.
+Ringcast follows the firmware in both respects.
 """
 
 import csv
