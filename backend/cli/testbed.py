@@ -1,4 +1,7 @@
-"""Implements `ringcast testbed`, which runs a scenario with a real process for each node."""
+"""Implements `ringcast testbed`, which runs a scenario with a real process for each node.
+
+Ctrl-C ends the run early, with a report of the time so far. No node's process survives the testbed.
+"""
 
 import argparse
 import sys

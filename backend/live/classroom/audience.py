@@ -1,6 +1,7 @@
 """Shares the presenter's pointer, view and next session with the audience.
 
 None of these is part of the scenario, and only the id of the next session is written to disk.
+A phone that has lost its connection counts as a viewer for up to a minute, and twice if it reloads in that time.
 """
 
 from typing import Any
