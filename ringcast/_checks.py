@@ -1,4 +1,7 @@
-"""Implements `ringcast.check`, which runs the checker as the command `ringcast check` does."""
+"""Implements `ringcast.check`, which runs the checker as the command `ringcast check` does.
+
+An endless loop is reported with its line, except in a `ProtocolSpec` or a class whose source Python has not kept.
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

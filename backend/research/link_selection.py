@@ -3,6 +3,9 @@
 python -m backend.research.link_selection grenoble.k7.gz
 python -m backend.research.link_selection --table restarts
 python -m backend.research.link_selection --table mobility
+
+`restarts` shows that a node which reboots or joins misses more publications with the selection than without it.
+`mobility` shows that thresholds harm where many nodes move fast, but help where one node moves slowly.
 """
 
 import sys

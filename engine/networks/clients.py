@@ -1,4 +1,7 @@
-"""Adds clients to a network. Each client is attached to one router."""
+"""Adds clients to a network. Each client is attached to one router.
+
+A client's link breaks beyond the network's range or the radio's reach, and without either it works at any distance.
+"""
 
 from __future__ import annotations
 

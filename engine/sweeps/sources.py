@@ -2,6 +2,8 @@
 
 plugins.json in a result folder, and the key `plugins` in the metadata of an exported file, hold a JSON list with an entry
 of `engine.plugin_transfer` for each plug-in. Only `loaded` executes anything of it.
+
+Files are named by relative paths. Results of Ringcast 2.3.0 and 2.4.0 have absolute paths, which publishing them reveals.
 """
 
 import json

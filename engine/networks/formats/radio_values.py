@@ -2,6 +2,9 @@
 
 A reader does not know the radio, and most radios need none of these values. An unusable value is therefore no error
 here. It is recorded in the topology's `unusable`, so that a run which uses its column is refused.
+
+On `log-distance`, `snr` refers to the default noise. If it was measured with other noise, add that noise to the values and
+name them `rssi`. In a network with signals, `move-node` changes only the drawing.
 """
 
 import re

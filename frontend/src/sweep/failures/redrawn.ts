@@ -1,4 +1,7 @@
-/** Finds what each seed of a sweep draws again, and so makes its runs differ from the network that the user knows. */
+/**
+ * Finds what each seed of a sweep draws again, and so makes its runs differ from the network that the user knows.
+ * A parameter of a plug-in that selects a number of random nodes also changes with the seed, but is not detected.
+ */
 import { radioFacts, radioOf } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import { hasSignals } from '../../setup/radio/ownMesh'
