@@ -50,7 +50,10 @@ class Readings:
         return found
 
     def air_time_s(self, frame_bytes: int | None = None) -> float:
-        """The air time of a frame of this size. By default, the frame has a publication and one further field."""
+        """The air time of a frame of this size. By default, the frame has a publication and one further field.
+
+        Without a shared medium, and on a real node, it assumes 250 kbit/s.
+        """
         size = python_number(frame_bytes)
         if size is not None and not (type(size) is int and size >= 0):
             remedy = "Pass a number of bytes, as in self.air_time_s(56), or nothing for a publication's frame"

@@ -4,6 +4,7 @@ A set that exists before the run, such as a global variable, remains the author'
 view, which follows the set at each read and whenever a run continues, and passes changes on to the set. A container with
 such sets is read through a copy, which follows it in the same way, and passes changes on when the run pauses.
 All nodes share that copy. Sets are found within lists, tuples and dictionaries, down to four levels.
+A debugger shows the original under its global name, and a key added there reaches the copy at the next read of that name.
 Stored sweeps refer to `view`, `created` and `empty` by name. Their first argument is the module of the calling code.
 """
 

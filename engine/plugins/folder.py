@@ -1,4 +1,7 @@
-"""Executes a plug-in's file, and gives it private copies of the modules in its folder."""
+"""Executes a plug-in's file, and gives it private copies of the modules in its folder.
+
+A module of Python or of an installed package takes precedence over a module of the same name in that folder.
+"""
 
 import ast
 import linecache

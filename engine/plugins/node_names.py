@@ -4,7 +4,7 @@ Rules always get plain integers, so indices, messages, snapshots and digests are
 the arguments of each call of `print`. An expression that stands for a node or a slot is passed through the global `NAMED`,
 which returns an integer that prints as a name. These expressions are the acting node `v`, the slot `j`, the variable of a
 loop over slots or neighbours, the result of `net.sender(…)`, fields that are declared as nodes or slots, and local
-variables that are only ever given such values.
+variables that are only ever given such values. `print(int(v))` shows the number.
 """
 
 import ast
