@@ -5,6 +5,9 @@ candidate multiplies each group by a factor, and the factors are the same for ev
 tree, all its candidates use the tree of PSVR 2, and they renew early if they can. The tuned candidate has the least
 control overhead among those that heal and deliver as well as the published parameters. `ringcast figure tuning`
 simulates the candidates. A protocol without fixed periods declares its own `tuning_candidates` instead.
+
+Each curve ends where the factors end, so a system may be able to go further. The ratios in docs/psvr2.md cover only the
+healing times that both systems reach, and PSVR's ratio includes the two ring messages that PSVR 2 saves.
 """
 
 from collections.abc import Iterable, Mapping

@@ -1,6 +1,7 @@
 """Implements `ringcast bench ns3`: compare the results and speed of Ringcast's IEEE 802.15.4 radio with those of ns-3.
 
 Both simulators use the same positions, 0 dBm, no shadowing and a queue of 64 frames, and ignore signals below −106 dBm.
+For the speed, Ringcast computes the digest but runs no judges, and ns-3 builds real packets.
 It also measures the cost of a frame as the network grows, which needs no ns-3.
 """
 
