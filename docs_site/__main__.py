@@ -11,8 +11,11 @@ from docs_site.pages import ManualError
 
 
 def build(site: Path, *, strict: bool) -> None:
-    """Build the site into an absolute path, and its sources beside it. Raises ManualError."""
+    """Build the site into an absolute path, and its sources beside it. Raises ManualError, also if either exists."""
     sources = site.with_name(f"{site.stem}-src")
+    for folder in (site, sources):
+        if folder.exists():  # MkDocs would empty it without asking
+            raise ManualError(f"{folder} already exists. Remove it, or choose another folder.")
     project.write(sources)
     options = ["--config-file", str(sources / project.SETTINGS), "--site-dir", str(site)]
     command = [sys.executable, "-m", "mkdocs", "build", *options, "--strict" if strict else "--no-strict"]
@@ -36,7 +39,7 @@ def main() -> None:
     """Run the command."""
     parser = ArgumentParser(prog="python -m docs_site", description=__doc__)
     parser.add_argument(
-        "site", metavar="SITE", type=Path, help="the output folder; it and SITE-src are replaced"
+        "site", metavar="SITE", type=Path, help="a new folder; the sources are written beside it"
     )
     parser.add_argument("--no-strict", action="store_true", help="do not fail on a warning from MkDocs")
     args = parser.parse_args()

@@ -24,13 +24,12 @@ TOKENS = re.compile(r"^(?::root|\[data-theme='dark'\]) \{.*?^\}", re.MULTILINE |
 
 
 def write(folder: Path) -> None:
-    """Replace the folder. Raises ManualError if a page is incomplete or outside the navigation."""
+    """Fill a new folder. Raises ManualError if a page is incomplete or outside the navigation."""
     config, texts = settings(), _pages()
     check_navigation(config["nav"], set(texts))
     files = {name: listings.link_sources(text) for name, text in texts.items()}
     files |= listings.sources("\n".join(texts.values())) | _assets()
 
-    shutil.rmtree(folder, ignore_errors=True)
     shutil.copytree(pages.DOCS, folder / "docs")
     theme = config["theme"]["custom_dir"]
     shutil.copytree(ROOT / theme, folder / theme)

@@ -18,6 +18,8 @@ def build() -> None:
 
     def write() -> None:
         new = SITE.with_suffix(".part")  # a running server never shows half a site
+        for earlier in (new, SITE.with_name(f"{SITE.name}-src")):
+            shutil.rmtree(earlier, ignore_errors=True)
         carry_out("build the documentation", parts.docs(PYTHON, new), ours=True)
         shutil.rmtree(SITE, ignore_errors=True)
         new.rename(SITE)

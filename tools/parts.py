@@ -55,7 +55,7 @@ def page_file(node: Path, wheels: Path) -> Command:
 
 
 def docs(python: Path, site: Path) -> Command:
-    """Return the command that builds the documentation into the absolute path `site`."""
+    """Return the command that builds the documentation into `site`, an absolute path that does not exist yet."""
     return [python, "-m", "docs_site", site]
 
 

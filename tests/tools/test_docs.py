@@ -15,6 +15,7 @@ from backend.lessons.subjects import SUBJECTS, subject_of
 from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, pages, project, promises
+from docs_site.__main__ import build
 from docs_site.markup import SITE, plain
 from engine.core.declare import Derived, fields
 from engine.core.promises import Promise
@@ -175,6 +176,22 @@ def test_every_page_and_anchor_that_the_web_ui_or_the_python_source_names_exists
         return file.is_file() and (not anchor or f' id="{anchor}"' in file.read_text("utf-8"))
 
     assert [address for address in sorted(addresses) if not exists(address)] == []
+
+
+@pytest.mark.parametrize("name", ["site", "site-src"])
+def test_the_build_refuses_to_replace_a_folder(tmp_path, name):
+    mine = tmp_path / name / "mine.txt"
+    mine.parent.mkdir()
+    mine.touch()
+    with pytest.raises(pages.ManualError, match=f"{name} already exists"):
+        build(tmp_path / "site", strict=True)
+    assert sorted(tmp_path.rglob("*")) == [mine.parent, mine]
+
+
+def test_every_generated_part_is_on_a_page():
+    """Other tests check a part's text without its page."""
+    written = "".join(path.read_text("utf-8") for path in pages.DOCS.rglob("*.md"))
+    assert set(re.findall(r"^<!-- generated: (\S+)", written, re.MULTILINE)) >= set(pages.PARTS)
 
 
 def test_a_marker_is_replaced_by_its_part_with_links_relative_to_the_page(monkeypatch):
