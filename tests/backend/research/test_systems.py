@@ -334,7 +334,8 @@ def test_the_manual_quotes_the_published_results_on_lora():
     quotes = {
         "Its delay is {delay_s:.0f} s": ("mpl", "tuned"),
         "It delivers {delivered:.0f} %, and a publication takes {air_time_s:.1f} s": ("mpl", "tuned"),
-        "Managed flooding needs {air_time_s:.1f} s of air time, but delivers only {delivered:.0f} %": MANAGED,
+        "Managed flooding needs {air_time_s:.1f} s of air time per publication": MANAGED,
+        "but delivers only {delivered:.0f} %. If every node repeats": MANAGED,
         "it delivers {delivered:.0f} % for {air_time_s:.1f} s": ONLY_ROUTERS,
         "PSVR 2 delivers {delivered:.1f} %, but needs {air_time_s:.0f} s": ("psvr2", "tuned"),
     }
