@@ -1,11 +1,10 @@
 """Generates the references for authors of protocols from docstrings: a class's interface, and a rule's kinds and calls."""
 
-import inspect
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from typing import Any
 
-from docs_site.markup import plain, table
+from docs_site.markup import parameters, plain, table
 from engine.core import declare
 from engine.plain.protocol import GIVEN, HOOKS, Protocol
 from engine.plain.readings import HOOK, READINGS
@@ -35,14 +34,8 @@ def declared(part: str) -> str:
 
 
 def _table(header: str, members: Iterable[tuple[str, Any]]) -> str:
-    rows = ((f"`{name}{_arguments(x) if callable(x) else ''}`", _summary(x)) for name, x in members)
+    rows = ((f"`{name}{parameters(x) if callable(x) else ''}`", _summary(x)) for name, x in members)
     return table((header, "meaning"), rows)
-
-
-def _arguments(method: Callable[..., Any]) -> str:
-    """Return a method's arguments after `self` in brackets, without their types."""
-    _, *arguments = inspect.signature(method).parameters.values()
-    return f"({', '.join(str(x.replace(annotation=x.empty)) for x in arguments)})"
 
 
 def _summary(member: Any) -> str:

@@ -43,15 +43,10 @@ def _image(form: str, base64: str) -> str:
     return f'<p><img alt="The output of the cell above" src="data:{form};base64,{base64}"></p>'
 
 
-def source(name: str) -> str:
-    """A listing of the Python file with this path from the root of the repository."""
-    return _python((ROOT / name).read_text("utf-8"))
-
-
 def sources(markdown: str) -> dict[str, str]:
     """A page for each source file that this text links to, by path. MkDocs reports the links to missing ones."""
     return {
-        _page_of(name): blocks(FRONT_MATTER, f"# {name}", source(name))
+        _page_of(name): blocks(FRONT_MATTER, f"# {name}", _python((ROOT / name).read_text("utf-8")))
         for _, name in SOURCE_LINK.findall(markdown)
         if (ROOT / name).is_file()
     }

@@ -1,8 +1,9 @@
 """Builds the small pieces of Markdown and HTML that all generated pages use."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from html import escape
+from inspect import signature
 
 SITE = "@site/"
 """In an `href`, the root of the site. `pages.py` makes it relative to each page."""
@@ -22,6 +23,12 @@ def plain(text: str) -> str:
 def sentence(text: str) -> str:
     """The text with a capital and a full stop."""
     return text[:1].upper() + text[1:].removesuffix(".") + "."
+
+
+def parameters(method: Callable[..., object]) -> str:
+    """Return a method's parameters after `self` in brackets, without their types."""
+    _, *others = signature(method).parameters.values()
+    return f"({', '.join(str(x.replace(annotation=x.empty)) for x in others)})"
 
 
 def blocks(*parts: str) -> str:

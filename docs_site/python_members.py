@@ -1,10 +1,10 @@
 """Generates the tables of the members of the Python API's result classes, from their docstrings."""
 
 import re
-from inspect import getdoc, isfunction, signature
+from inspect import getdoc, isfunction
 
 import ringcast
-from docs_site.markup import plain, sentence, table
+from docs_site.markup import parameters, plain, sentence, table
 
 ATTRIBUTES = re.compile(r"^(\w+(?:, \w+)*): (.+)$", re.MULTILINE)
 """A line of a class's docstring that describes plain attributes."""
@@ -20,13 +20,5 @@ def members(name: str) -> str:
     for key, member in vars(cls).items():
         if not key.startswith("_") and hasattr(member, "__get__"):
             summary = (getdoc(member) or "").partition("\n\n")[0].partition(" Raises:")[0]
-            rows[f"`{key}{_parameters(member)}`"] = summary
+            rows[f"`{key}{parameters(member) if isfunction(member) else ''}`"] = summary
     return table((f"member of `{name}`", "meaning"), ((key, plain(text)) for key, text in rows.items()))
-
-
-def _parameters(member: object) -> str:
-    """Return a method's parameters in brackets, without `self`, or "" for a property."""
-    if not isfunction(member):
-        return ""
-    _, *parameters = signature(member).parameters.values()
-    return f"({', '.join(str(x.replace(annotation=x.empty)) for x in parameters)})"
