@@ -8,7 +8,8 @@ of one frame, even if their radios sleep.
 Listening includes backoffs, and signals that are too weak to form a link. On a shared medium, overlapping frames count
 once as time spent receiving. Otherwise their durations are added, up to the time that the node does not spend sending.
 
-Beyond a chip's data sheet, the nearest figure is used. A LoRa board that sends at 30 dBm has an amplifier, and draws far more.
+Beyond a chip's data sheet, the nearest figure is used. A LoRa board that sends at 30 dBm has an amplifier,
+and draws far more.
 """
 
 from collections.abc import Sequence
