@@ -63,7 +63,7 @@ def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(se
         """Return whether the metrics `found` equal those of the publications `chosen` in the reports `known`."""
         expected = (figures_of([report[k] for k in chosen]) for report in known)
         return all(
-            {name: own["metrics"][name] for name in want} == pytest.approx(want, abs=1e-6)
+            {name: (own["metrics"] | own)[name] for name in want} == pytest.approx(want, abs=1e-6)
             for own, want in zip(found, expected, strict=True)
         )
 
