@@ -189,7 +189,7 @@ def test_invalid_benchmark_options_are_refused(
 
 
 @pytest.mark.slow
-def test_the_kernel_benchmark_beats_networkx_and_writes_its_own_section(
+def test_the_kernel_benchmark_beats_networkx_and_writes_its_csv_file(
     capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     assert main(["kernels", "--quick", "--write", str(tmp_path)]) == 0
