@@ -1,4 +1,8 @@
-"""Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
+"""Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise.
+
+The worst run of a point has the highest value, or the lowest where more is better. For a time to heal, a run that did
+not heal is the worst.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress

@@ -1,7 +1,4 @@
-"""Computes the statistics of `spark_batch.spark.statistics` without Spark, for the server, `read_sweep` and the figures.
-
-The worst run of a point has the highest value, or the lowest where more is better. A run that did not heal is the worst.
-"""
+"""Computes the statistics of `spark_batch.spark.statistics` without Spark, for the server, `read_sweep` and the figures."""
 
 from array import array
 from collections.abc import Iterator, Mapping, Sequence
