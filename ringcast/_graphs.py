@@ -1,4 +1,7 @@
-"""Converts a NetworkX graph to the topology of a scenario, and the links, tree or ring of a run to a NetworkX graph."""
+"""Converts a NetworkX graph to the topology of a scenario, and the links, tree or ring of a run to a NetworkX graph.
+
+Pictures draw the y axis of `pos` downwards, so they mirror a plot of Matplotlib.
+"""
 
 from __future__ import annotations
 

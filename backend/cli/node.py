@@ -179,7 +179,10 @@ def _node(args: argparse.Namespace) -> int:
 
 
 async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:  # noqa: C901
-    """Connect the node to standard input and output, or to the MQTT broker, until it is stopped."""
+    """Connect the node to standard input and output, or to the MQTT broker, until it is stopped.
+
+    The node keeps relaying after the end of its input.
+    """
     loop, stop = asyncio.get_running_loop(), asyncio.Event()
     if sys.platform != "win32":
         loop.add_signal_handler(signal.SIGTERM, stop.set)

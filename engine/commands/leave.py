@@ -1,4 +1,7 @@
-"""The command `leave` shuts a node down gracefully, in contrast to a crash."""
+"""The command `leave` shuts a node down gracefully, in contrast to a crash.
+
+A `restore-node` before the node is switched off cancels only the switch-off, so the node stays unsubscribed.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import Literal

@@ -2,6 +2,9 @@
 
 The session has Spark's defaults instead of the tuning in `launch`. The few settings that are made here only fill gaps in
 the user's configuration. Java alone knows all of that configuration, so it is started first, and then asked.
+
+Except under `spark-submit`, Spark comes from the installed PySpark, so further jars must be named in `spark.jars`.
+The workers of a running Spark Connect server use the Python with which that server was started.
 """
 
 from __future__ import annotations

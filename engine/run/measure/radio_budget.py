@@ -1,4 +1,8 @@
-"""Computes how each node's radio divides its time, and its projected battery life, and warns about them."""
+"""Computes how each node's radio divides its time, and its projected battery life, and warns about them.
+
+On sleeping radios, the utilisation counts a neighbour's whole train, so it can exceed the share with the radio on.
+In a run that is shorter than the periods of its traffic, no share is representative.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from itertools import zip_longest
