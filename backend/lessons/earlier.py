@@ -28,6 +28,7 @@ _FORMAT_6 = FormatRules("format 6")
 _FORMAT_5 = FormatRules(
     "format 5",
     chooses_settings=False,
+    is_precise=False,
     yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty"),
 )
 _FORMAT_4 = replace(

@@ -36,12 +36,14 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
     unmet = [
         requirement
         for requirement in goal
-        if not requirement.wanted.admits(as_shown(requirement.wanted.name, requirement.wanted.value(now)))
+        if not requirement.wanted.admits(
+            as_shown(requirement.wanted.name, requirement.wanted.value(now), now.format)
+        )
     ]
     return unmet[0] if unmet else None
 
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
     """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
-    achieved = quantity(wanted.name, as_shown(wanted.name, wanted.value(now)))
+    achieved = quantity(wanted.name, as_shown(wanted.name, wanted.value(now), now.format), now.format)
     return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."

@@ -66,9 +66,8 @@ class Scorer:
         value = measure(self._score, now)
         if isinstance(value, str):
             raise ScenarioError("Best", value, "a measure that is a number", "this is not a number")
-        if now.format.rounds_seconds:
-            value = as_shown(self._score, value)
-        text = quantity(self._score, value, now.words)
+        value = as_shown(self._score, value, now.format)
+        text = quantity(self._score, value, now.format)
         if not ended:
             return Result(state="open", value=value, text=text, reason="")
         unmet = first_unmet(self._texts.goal, now)

@@ -6,7 +6,7 @@ from itertools import takewhile
 from backend.lessons.answers import Prediction
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements
-from backend.lessons.measures import MEASURES, Moment, Value, in_words, measure
+from backend.lessons.measures import MEASURES, Moment, Value, figure, in_words, measure
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
@@ -64,11 +64,11 @@ class Texts:
                 if step is None and name.startswith("goal "):
                     return self._goal_of(name.removeprefix("goal "))
                 if step is None:
-                    return now.words(name, measure(name, now))
+                    return figure(name, measure(name, now), now.format)
                 if not 0 < int(step) <= len(self.seen) or name not in MEASURES:
                     allowed = f"{{STEP: MEASURE}} with an earlier step, and one of {', '.join(MEASURES)}"
                     raise ScenarioError("text", found[0], allowed, "this is not known here")
-                return now.words(name, self.seen[int(step) - 1][name])
+                return figure(name, self.seen[int(step) - 1][name], now.format)
 
             return _PLACEHOLDER.sub(value, text.text)
 
@@ -83,7 +83,7 @@ class Texts:
         answer_line = question.answer
         answer = self.file.at_line(answer_line, lambda: measure(answer_line.text, now))
         options = self.filled(question.options, now)
-        answer_text = now.words(answer_line.text, answer)
+        answer_text = figure(answer_line.text, answer, now.format)
         right = right_option(answer, options, answer_text)
         if right is None:
             remedy = f"an option that begins with {answer_text}, or options that begin with `about`"

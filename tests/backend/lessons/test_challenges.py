@@ -7,6 +7,8 @@ import pytest
 from backend import lessons
 from backend.cli import main
 from backend.lessons.document import LessonFile
+from backend.lessons.earlier import LESSON_FORMATS
+from backend.lessons.format_rules import FormatRules
 from backend.lessons.measures import figure, measure
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
@@ -168,4 +170,21 @@ def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(
 
 @pytest.mark.parametrize(("seconds", "shown"), [(7.25, "7.3"), (13.0, "13.0"), (22.44, "22.4")])
 def test_seconds_are_rounded_to_tenths_as_in_the_web_ui(seconds, shown):
-    assert figure("healing", seconds) == shown  # JavaScript's toFixed(1)
+    assert figure("healing", seconds, FormatRules()) == shown  # JavaScript's toFixed(1)
+
+
+def test_a_goal_tells_delays_below_a_tenth_of_a_second_apart(tmp_path, capsys):
+    # Three hops of 10 ms take 0.03 s, and one hop takes 0.01 s.
+    lesson = LESSON.replace("Format: 2", "Format: 6").replace("0.5}", "0.01}").replace("< 1", "< 0.02")
+    (tmp_path / "x.md").write_text(
+        lesson.replace("Until: publications", "Show: map\nUntil: publications"), "utf-8"
+    )
+    assert main(["lesson", str(tmp_path / "x.md")]) == 0
+    assert capsys.readouterr().out.endswith("Refused: 0.03 s, but the goal is less than 0.02.\n")
+
+
+@pytest.mark.parametrize(("version", "delay", "period"), [("5", "0.3", "0.2"), ("6", "0.346", "0.25")])
+def test_only_an_earlier_format_rounds_delays_and_parameters_to_tenths(version, delay, period):
+    assert figure("delay", 0.3456, LESSON_FORMATS[version]) == delay
+    assert figure("hello_s", 0.25, LESSON_FORMATS[version]) == period
+    assert figure("hello_s", 2.0, LESSON_FORMATS[version]) == "2"
