@@ -20,6 +20,9 @@ COPIES = {
     # Browsers start no workers from file://, and the search needs one.
     "assets/iframe-worker.js": "node_modules/iframe-worker/shim/index.js",
 }
+INTERNAL = ("adr/", "wire.md")
+"""The pages whose headings would push the guides down in the search results."""
+RANKED_LOW = "---\nsearch: {boost: 0.01}\n---\n\n"
 TOKENS = re.compile(r"^(?::root|\[data-theme='dark'\]) \{.*?^\}", re.MULTILINE | re.DOTALL)
 
 
@@ -28,6 +31,7 @@ def write(folder: Path) -> None:
     config, texts = settings(), _pages()
     check_navigation(config["nav"], set(texts))
     files = {name: listings.link_sources(text) for name, text in texts.items()}
+    files |= {name: RANKED_LOW + text for name, text in files.items() if name.startswith(INTERNAL)}
     files |= listings.sources("\n".join(texts.values())) | _assets()
 
     shutil.copytree(pages.DOCS, folder / "docs")

@@ -24,7 +24,7 @@ _FROM_ENGINE: tuple[Any, ...] = (RecoveryReading, RepairSteps, StepPeriod, StepT
 
 def reference(part: str) -> str:
     """Return a section for each message of the `client` or the `server`, or for each of the `objects` inside them."""
-    objects = [*_nested([*CLIENT, *SERVER]), WarningDetail, Stop, *map(as_model, _FROM_ENGINE)]
+    objects: list[Model] = [*_nested([*CLIENT, *SERVER]), WarningDetail, Stop, *map(as_model, _FROM_ENGINE)]
     links = {model: f"[{_title(model)}](#{_anchor(model)})" for model in [*CLIENT, *SERVER, *objects]}
     links |= {declared: links[as_model(declared)] for declared in _FROM_ENGINE}
     parts: dict[str, Iterable[Model]] = {"client": CLIENT, "server": SERVER, "objects": objects}
