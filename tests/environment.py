@@ -153,7 +153,8 @@ class Environment:
             assert '<div id="app">' in http.get("/").text
             health = http.get("/api/health").json()
             assert (health["page_file"], health["docs"]) == (True, True)
-            assert "pip install" in http.get("/docs/install.html").text
+            # Syntax highlighting puts tags between the words of a command.
+            assert "pip install" in re.sub(r"<[^>]+>", "", http.get("/docs/install.html").text)
             assert 'id="ringcast-server"' in http.get("/ringcast.html").text
             assert "## svelte" in http.get("/licences.txt").text
             assert "## Built-in networks" in http.get("/docs/licences.txt").text
