@@ -32,7 +32,7 @@ class FormatRules:
     rounds_seconds: bool = True
     """Seconds are rounded to tenths in texts and scores, as on the stopwatch of the web UI."""
     is_precise: bool = True
-    """The measure `delay` is rounded to milliseconds, and parameters are not rounded. Otherwise both get one decimal."""
+    """`delay`, shares and rates get three digits, and parameters all their digits. Otherwise they get one decimal."""
     hides_closing_text: bool = True
     """The closing text of a challenge appears only once the challenge is solved."""
     counts_leavers: bool = False

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from backend.lessons.measures import Comparison, Moment, as_shown, comparison, quantity
+from backend.lessons.measures import Comparison, Moment, as_shown, comparison, in_digits, quantity
 
 _ELSE = re.compile(r"\s*,\s*else:\s*", re.IGNORECASE)
 _SIGNS = {"=": "exactly", "<": "less than", ">": "more than", "<=": "at most", ">=": "at least"}
@@ -46,4 +46,4 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
 def in_figures(wanted: Comparison, now: Moment) -> str:
     """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
     achieved = quantity(wanted.name, as_shown(wanted.name, wanted.value(now), now.format), now.format)
-    return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {wanted.number:g}."
+    return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {in_digits(wanted.number)}."

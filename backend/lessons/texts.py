@@ -6,7 +6,7 @@ from itertools import takewhile
 from backend.lessons.answers import Prediction
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements
-from backend.lessons.measures import MEASURES, Moment, Value, figure, in_words, measure
+from backend.lessons.measures import MEASURES, Moment, Value, figure, in_digits, in_words, measure
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
@@ -111,7 +111,7 @@ class Texts:
             raise ScenarioError(
                 "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
             )
-        return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
+        return in_digits(numbers[name])
 
 
 def right_option(answer: Value, options: list[str], words: str = "") -> int | None:

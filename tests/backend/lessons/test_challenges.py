@@ -9,7 +9,7 @@ from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.earlier import LESSON_FORMATS
 from backend.lessons.format_rules import FormatRules
-from backend.lessons.measures import figure, measure
+from backend.lessons.measures import as_shown, figure, measure
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
@@ -188,3 +188,20 @@ def test_only_an_earlier_format_rounds_delays_and_parameters_to_tenths(version, 
     assert figure("delay", 0.3456, LESSON_FORMATS[version]) == delay
     assert figure("hello_s", 0.25, LESSON_FORMATS[version]) == period
     assert figure("hello_s", 2.0, LESSON_FORMATS[version]) == "2"
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "shown"),
+    [
+        ("delay", 0.00042, "0.00042"),
+        ("most_radio_on", 1.0256, "1.03"),
+        ("upkeep", 3.9999, "4"),
+        ("battery_days", 1234.56, "1,235"),
+        ("sends", 12_345, "12,345"),
+        ("hello_s", 0.00004, "0.00004"),
+        ("healing", 4.04, "4.0"),
+    ],
+)
+def test_a_goal_compares_the_number_that_the_text_shows(name, value, shown):
+    assert figure(name, value, FormatRules()) == shown
+    assert as_shown(name, value, FormatRules()) == float(shown.replace(",", ""))
