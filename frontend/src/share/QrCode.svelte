@@ -10,6 +10,7 @@
   import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import WholeOptions from '../ui/WholeOptions.svelte'
   import { count } from '../util/format'
   import { asProblem, publicOrigin } from '../wire/api'
   import { inPage } from '../wire/connection'
@@ -33,7 +34,10 @@
   {const obstacle = $derived(whyUnreachable(address, inPage))}
   {const rows = $derived(qrCode(address))}
   {#if obstacle}
-    <p class="instead" role="alert"><b>No QR code: a phone could not open it.</b> {obstacle}</p>
+    <p class="instead" role="alert">
+      <b>No QR code: a phone could not open it.</b>
+      <WholeOptions text={obstacle} />
+    </p>
   {:else if rows}
     {const side = $derived(rows.length + 2 * MARGIN)}
     <svg

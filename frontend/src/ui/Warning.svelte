@@ -1,12 +1,13 @@
 <!-- Shows a warning about settings that are allowed but may surprise. -->
 <script lang="ts">
   import GlyphIcon from './GlyphIcon.svelte'
+  import WholeOptions from './WholeOptions.svelte'
 
   let { text }: { text: string } = $props()
 </script>
 
 <p class="caution" data-testid="caution">
-  <GlyphIcon name="bad" size={13} /><span>{text}</span>
+  <GlyphIcon name="bad" size={13} /><span><WholeOptions {text} /></span>
 </p>
 
 <style>
