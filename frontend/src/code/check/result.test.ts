@@ -19,6 +19,13 @@ test.each([
   expect(readResult(report({ exercise: 'x', outcome, goals: given }))).toMatchObject({ headline, error })
 })
 
+test('failed goals come first, and the order is otherwise kept', () => {
+  const states = ['passed', 'failed', 'not checked', 'failed', 'passed']
+  const given = states.map((state, k) => ({ state, title: `${k}`, sentence: '' }))
+  const result = readResult(report({ exercise: 'x', outcome: 'failed', goals: given }))
+  expect(result.goals.map(({ title }) => title)).toEqual(['1', '3', '0', '2', '4'])
+})
+
 test('the number of goals and the length of texts in an oversized report are limited', () => {
   const long = 'x'.repeat(5000)
   const forged = Array.from({ length: 10_000 }, () => ({ title: long, sentence: long }))

@@ -10,12 +10,16 @@ export interface CheckResult {
   headline: string
   /** Why the code cannot be checked; empty if it can, or if a goal says why. */
   error: string
+  /** Failed goals come first, because a low window shows only the first goal. */
   goals: Goal[]
   /** The checker's own account, with what each search covered. */
   details: string[]
 }
 
 const text = (value: string): string => value.slice(0, LONGEST)
+
+const failedFirst = (goals: Goal[]): Goal[] =>
+  goals.toSorted((a, b) => Number(b.state === 'failed') - Number(a.state === 'failed'))
 
 /**
  * Returns the headline of an unsolved exercise. It gives a score only if all goals were checked, because unchecked goals
@@ -63,7 +67,7 @@ export function readResult(report: CheckReport): CheckResult {
     passed: outcome === 'passed',
     headline: headline(report),
     error: isExplained ? '' : text(sentence),
-    goals: goals.slice(0, MOST_ITEMS).map((goal) =>
+    goals: failedFirst(goals.slice(0, MOST_ITEMS)).map((goal) =>
       Object.assign(goal, {
         title: text(goal.title),
         sentence: goal.state === 'not checked' ? unchecked : text(goal.sentence),
