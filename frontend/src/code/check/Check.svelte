@@ -110,6 +110,15 @@
   h3 {
     margin-top: 4px;
   }
+  /* A low window needs the room for the failed goal. */
+  @media (max-height: 760px) {
+    section {
+      padding-top: 8px;
+    }
+    h3 {
+      font-size: var(--t3);
+    }
+  }
   li {
     display: grid;
     grid-template-columns: 24px 1fr;
