@@ -168,10 +168,10 @@ def _ranked(runs: Runs, file: str) -> list[Point]:
 
 
 def _caveat(runs: Runs, winner: Point) -> str:
-    """Return the share of all subscribers that the winner delivers to, if it is low or behind that of a rival."""
+    """Return the share of all subscribers that the winner reaches, if it is low or behind that of a rival."""
     standing = _standings(runs, winner.file)[winner]
     own, best = (100 * (share or 0) for share in (standing["reach"], standing["best_reach"]))
-    return f" (delivers {own:.1f} %, against {best:.1f} %)" if standing["caveats"] else ""
+    return f" (reaches {own:.1f} %, against {best:.1f} %)" if standing["caveats"] else ""
 
 
 def _better(runs: Runs, claim: Better) -> Verdict:

@@ -103,7 +103,7 @@ def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding
     ("ratio", "reach", "winner", "verdict"),
     [
         (1.0, 1.0, "PSVR", "agrees"),
-        (0.93, 0.93, "PSVR (delivers 93.0 %, against 100.0 %)", "agrees"),
+        (0.93, 0.93, "PSVR (reaches 93.0 %, against 100.0 %)", "agrees"),
         (0.8, 0.8, "Flooding", "differs"),
         (0.903, 0.899, "Flooding", "differs"),
     ],
