@@ -45,5 +45,5 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
     """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
-    achieved = quantity(wanted.name, as_shown(wanted.name, wanted.value(now), now.format), now.format)
+    achieved = quantity(wanted.name, wanted.value(now), now.format)
     return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {in_digits(wanted.number)}."

@@ -6,7 +6,7 @@ from itertools import takewhile
 from backend.lessons.answers import Prediction
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements
-from backend.lessons.measures import MEASURES, Moment, Value, figure, in_digits, in_words, measure
+from backend.lessons.measures import MEASURES, Moment, Value, figure, in_digits, measure
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
@@ -114,7 +114,7 @@ class Texts:
         return in_digits(numbers[name])
 
 
-def right_option(answer: Value, options: list[str], words: str = "") -> int | None:
+def right_option(answer: Value, options: list[str], words: str) -> int | None:
     """Return the index of the multiple-choice option that matches the measured `answer`, or None.
 
     If options begin with "about" and a number, the nearest wins. Otherwise the option must begin with `words`, the
@@ -128,6 +128,6 @@ def right_option(answer: Value, options: list[str], words: str = "") -> int | No
     ]
     if distances:
         return min(distances)[1]
-    pattern = re.escape(words or in_words(answer))
+    pattern = re.escape(words)
     # The lookahead keeps the answer "1" from matching an option that begins with "12" or "1.5".
     return next((k for k, option in enumerate(options) if re.match(rf"{pattern}(?![\w.])", option)), None)

@@ -162,6 +162,19 @@ def test_the_hash_of_a_challenges_rules_changes_with_its_goal_but_not_with_its_p
     assert LessonFile("x.md", LESSON.replace("Be there", "Arrive")).rules == rules
 
 
+@pytest.mark.parametrize(("best", "is_kept"), [("fewest sends", True), ("least delay", False)])
+def test_results_count_in_format_6_unless_their_score_was_rounded_to_tenths(best, is_kept):
+    text = LESSON.replace("fewest sends", best)
+    before, after = (LessonFile("x.md", text.replace("Format: 2", f"Format: {k}")).rules for k in (5, 6))
+    assert (before == after) == is_kept
+
+
+def test_the_score_of_a_delay_does_not_depend_on_when_it_began():
+    delays = [(begin + 0.1125) - begin for begin in (5.2, 12.2, 30.7, 100.1)]
+    assert min(delays) < 0.1125 < max(delays)
+    assert len({as_shown("delay", delay, FormatRules()) for delay in delays}) == 1
+
+
 def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(tmp_path, capsys):
     (tmp_path / "x.md").write_text(LESSON, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
