@@ -169,10 +169,14 @@ def test_results_count_in_format_6_unless_their_score_was_rounded_to_tenths(best
     assert (before == after) == is_kept
 
 
-def test_the_score_of_a_delay_does_not_depend_on_when_it_began():
-    delays = [(begin + 0.1125) - begin for begin in (5.2, 12.2, 30.7, 100.1)]
-    assert min(delays) < 0.1125 < max(delays)
-    assert len({as_shown("delay", delay, FormatRules()) for delay in delays}) == 1
+@pytest.mark.parametrize("begin_s", [5, 20, 40])
+def test_three_hops_take_exactly_three_hop_delays_whenever_they_begin(begin_s):
+    text = LESSON.replace("Format: 2", "Format: 6").replace("time >= 5", f"time >= {begin_s}")
+    text = text.replace('"delay_s": 0.5', '"delay_s": 0.01').replace("delay < 1", "delay < 0.02")
+    step = "## Three hops\n\nShow: map\nDo: publish node=0 channel=news\nUntil: delay = 0.03\n\n"
+    step += "---\n\nIt took {delay} s.\n\n"
+    player = play(text.replace("## Challenge\n", step + "## Challenge\n\nShow: map"))
+    assert "It took 0.03 s." in player.lesson.model_dump_json()
 
 
 def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(tmp_path, capsys):
