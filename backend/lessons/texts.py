@@ -1,4 +1,4 @@
-"""Fills the measures of a run into a lesson's texts, questions and goals, and finds the right answer to a question."""
+"""Fills the measures of a run into a lesson's texts, questions and goals."""
 
 import re
 from itertools import takewhile
@@ -7,10 +7,10 @@ from backend.lessons.answers import Prediction
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements
 from backend.lessons.measures import MEASURES, Moment, Value, figure, in_digits, measure
+from backend.lessons.options import right_option
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
-_NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 
 
 class Texts:
@@ -84,7 +84,7 @@ class Texts:
         answer = self.file.at_line(answer_line, lambda: measure(answer_line.text, now))
         options = self.filled(question.options, now)
         answer_text = figure(answer_line.text, answer, now.format)
-        right = right_option(answer, options, answer_text)
+        right = right_option(answer_line.text, answer, answer_text, options)
         if right is None:
             remedy = f"an option that begins with {answer_text}, or options that begin with `about`"
             raise self.file.error(answer_line.line, "no option is right", remedy, answer_text)
@@ -112,22 +112,3 @@ class Texts:
                 "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
             )
         return in_digits(numbers[name])
-
-
-def right_option(answer: Value, options: list[str], words: str) -> int | None:
-    """Return the index of the multiple-choice option that matches the measured `answer`, or None.
-
-    If options begin with "about" and a number, the nearest wins. Otherwise the option must begin with `words`, the
-    answer as text.
-    """
-    # For each option such as "about 20", list (distance from the answer, index of the option).
-    distances = [
-        (abs(float(found[0].replace(",", "")) - answer), k)
-        for k, option in enumerate(options)
-        if option.startswith("about ") and (found := _NUMBER.search(option)) and not isinstance(answer, str)
-    ]
-    if distances:
-        return min(distances)[1]
-    pattern = re.escape(words)
-    # The lookahead keeps the answer "1" from matching an option that begins with "12" or "1.5".
-    return next((k for k, option in enumerate(options) if re.match(rf"{pattern}(?![\w.])", option)), None)
