@@ -29,6 +29,7 @@ _FORMAT_5 = FormatRules(
     "format 5",
     chooses_settings=False,
     is_precise=False,
+    checks_questions=False,
     yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty"),
 )
 _FORMAT_4 = replace(

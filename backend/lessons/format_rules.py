@@ -33,6 +33,8 @@ class FormatRules:
     """Seconds are rounded to tenths in texts and scores, as on the stopwatch of the web UI."""
     is_precise: bool = True
     """`delay`, shares and rates get three digits, and parameters all their digits. Otherwise they get one decimal."""
+    checks_questions: bool = True
+    """A question is refused if an option could be misread, or if its answer is not measured yet."""
     hides_closing_text: bool = True
     """The closing text of a challenge appears only once the challenge is solved."""
     counts_leavers: bool = False

@@ -3,7 +3,9 @@
 import math
 import re
 
-from backend.lessons.measures import SECONDS, Value
+from backend.lessons.format_rules import FormatRules
+from backend.lessons.measures import SECONDS, Value, figure
+from engine.core.errors import ScenarioError
 
 _DAY_S = 86_400
 _UNITS_S = {
@@ -19,39 +21,59 @@ _UNITS_S = {
 }
 # A comma separates thousands where it can, as in 1,500. Otherwise it is a decimal comma, as in 0,3.
 _AMOUNT = re.compile(
-    r"(?:(?P<grouped>[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)|(?P<plain>(?:\d*[.,])?\d+(?:[eE][-+]?\d+)?))"
+    r"(?:(?P<grouped>[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)"
+    r"|(?P<plain>(?:(?<!\w)-?\d*[.,]|(?<!\w)-)?\d+(?:[eE][-+]?\d+)?))"
     rf"(?:\s*(?P<unit>{'|'.join(_UNITS_S)})s?\b)?"
 )
 
 
-def _value(amount: re.Match[str], name: str) -> float:
-    """Return an amount such as "30 ms" in the unit of the measure `name`."""
-    number = float((amount["grouped"] or "").replace(",", "") or amount["plain"].replace(",", "."))
-    own_unit_s = 1 if name in SECONDS or name.endswith("_s") else _DAY_S if name.endswith("_days") else None
-    return number * _UNITS_S[amount["unit"]] / own_unit_s if amount["unit"] and own_unit_s else number
+def right_option(name: str, answer: Value, options: list[str], rules: FormatRules) -> int | None:
+    """Return the index of the option that matches the `answer` of the measure `name`, or None. Raises ScenarioError.
 
-
-def right_option(name: str, answer: Value, shown: str, options: list[str]) -> int | None:
-    """Return the index of the option that matches the `answer` of the measure `name`, or None.
-
-    If options begin with "about" and a number, the nearest wins, or the first of two that are equally near. Otherwise
-    the option must begin with the answer as texts show it, which is `shown`, or with the same amount in other words.
+    The nearest of the options that begin with the answer or with "about" wins, or the first of two equal estimates.
     """
     if isinstance(answer, str):
-        # The lookahead keeps the answer "b1" from matching an option that begins with "b12".
-        pattern = rf"{re.escape(shown)}(?![\w.])"
-        return next((k for k, option in enumerate(options) if re.match(pattern, option)), None)
-    distances = [
-        (round(abs(_value(amount, name) - answer), 9), k)
-        for k, option in enumerate(options)
-        if option.startswith("about ") and (amount := _AMOUNT.search(option))
-    ]
-    if distances:
-        return min(distances)[1]
+        return _naming(answer, options, rules)
+    shown = float(figure(name, answer, rules).replace(",", ""))
+    candidates = []
     for k, option in enumerate(options):
-        amount = _AMOUNT.match(option)
-        if amount is None or option[amount.end() :][:1].isalnum():  # "3rd" is no amount
-            continue
-        if math.isclose(_value(amount, name), float(shown.replace(",", ""))):
-            return k
-    return None
+        is_estimate = option.lower().startswith("about ")
+        value = _value(option, name, rules, is_estimate=is_estimate)
+        if value is not None and (is_estimate or math.isclose(value, answer) or math.isclose(value, shown)):
+            candidates.append((round(abs(value - answer), 9), is_estimate, k))
+    if not candidates:
+        return None
+    _, is_estimate, right = min(candidates)
+    for option in options if is_estimate and rules.checks_questions else ():
+        # An option such as "more than 1 year" might be better than the nearest estimate.
+        if _AMOUNT.search(option) and not _AMOUNT.match(option.lower().removeprefix("about ").lstrip()):
+            remedy = "an option that begins with a number or with `about`"
+            raise ScenarioError("Answer", option, remedy, "this option cannot be compared with an estimate")
+    return right
+
+
+def _naming(answer: str, options: list[str], rules: FormatRules) -> int | None:
+    """Return the first option that begins with the name or list `answer`, and not with "a1" or "a and b" for "a"."""
+    begins = rf"{re.escape(answer)}(?![\w.])"
+    patterns = [rf"{begins}(?!(?:, \S+)* and )", *([] if rules.checks_questions else [begins])]
+    return next(
+        (k for pattern in patterns for k, option in enumerate(options) if re.match(pattern, option)), None
+    )
+
+
+def _value(option: str, name: str, rules: FormatRules, *, is_estimate: bool) -> float | None:
+    """Return the amount of an option, such as "30 ms", in the unit of the measure `name`. Raises ScenarioError."""
+    amount = _AMOUNT.search(option) if is_estimate else _AMOUNT.match(option)
+    if rules.checks_questions and is_estimate and (amount is None or option[: amount.start()].split()[1:]):
+        raise ScenarioError("Answer", option, "digits after `about`", "this option has no number")
+    if amount is None:
+        return None
+    number = float((amount["grouped"] or "").replace(",", "") or amount["plain"].replace(",", "."))
+    own_unit_s = 1 if name in SECONDS or name.endswith("_s") else _DAY_S if name.endswith("_days") else None
+    if own_unit_s and amount["unit"]:
+        return number * _UNITS_S[amount["unit"]] / own_unit_s
+    rest = option[amount.end() :]
+    if rules.checks_questions and own_unit_s and rest.lstrip()[:1] not in ",;:.(":
+        units = f"a number alone, or with one of {', '.join(_UNITS_S)}"
+        raise ScenarioError("Answer", option, units, "this option has an unknown unit")
+    return number if is_estimate or not rest[:1].isalnum() else None  # "3rd" is no amount

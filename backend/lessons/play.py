@@ -31,6 +31,7 @@ from backend.lessons.measures import (
     Moment,
     holds,
     is_pending,
+    plain_measure,
 )
 from backend.lessons.reordering import breaks_fifo
 from backend.lessons.scoring import OTHER, Scorer
@@ -193,7 +194,7 @@ class Player:
             with code.recorded(run) if code is not None else nullcontext():
                 self._play(step, now, self._texts.quoted_measures(step))
         # Later steps may quote the values that the measures have at the end of this step.
-        self.seen.append({name: value(now) for name, (_, value) in MEASURES.items()})
+        self.seen.append({name: plain_measure(name, now) for name in MEASURES})
         return LessonStep(
             title=step.title.text,
             run=len(self.runs) - 1,
@@ -251,7 +252,7 @@ class Player:
         """
         assert step.best is not None
         assert step.until is not None
-        direction, _, score_measure = step.best.text.partition(" ")
+        direction, _, score_measure = " ".join(step.best.text.split()).partition(" ")
         direction = direction.lower()
         if direction not in ("fewest", "least", "most"):
             raise self.file.error(

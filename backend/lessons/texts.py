@@ -6,7 +6,7 @@ from itertools import takewhile
 from backend.lessons.answers import Prediction
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements
-from backend.lessons.measures import MEASURES, Moment, Value, figure, in_digits, measure
+from backend.lessons.measures import AFTER_WARMUP, MEASURES, Moment, Value, figure, in_digits, measure
 from backend.lessons.options import right_option
 from engine.core.errors import ScenarioError
 
@@ -83,9 +83,15 @@ class Texts:
         answer_line = question.answer
         answer = self.file.at_line(answer_line, lambda: measure(answer_line.text, now))
         options = self.filled(question.options, now)
-        answer_text = figure(answer_line.text, answer, now.format)
-        right = right_option(answer_line.text, answer, answer_text, options)
+        warmup_s = now.run.scenario.warmup_s
+        if now.format.checks_questions and answer_line.text in AFTER_WARMUP and now.run.now <= warmup_s:
+            remedy = f"a step that ends after {warmup_s:g} s, or a shorter `warmup_s` in the scenario"
+            raise self.file.error(answer_line.line, "this is not measured during the warm-up", remedy)
+        right = self.file.at_line(
+            answer_line, lambda: right_option(answer_line.text, answer, options, now.format)
+        )
         if right is None:
+            answer_text = figure(answer_line.text, answer, now.format)
             remedy = f"an option that begins with {answer_text}, or options that begin with `about`"
             raise self.file.error(answer_line.line, "no option is right", remedy, answer_text)
         return Prediction(

@@ -179,6 +179,13 @@ def test_three_hops_take_exactly_three_hop_delays_whenever_they_begin(begin_s):
     assert "It took 0.03 s." in player.lesson.model_dump_json()
 
 
+def test_a_question_on_batteries_is_refused_during_the_warm_up():
+    text = LESSON.replace("Format: 2", "Format: 6").replace('"duration_s"', '"warmup_s": 30, "duration_s"')
+    step = "## Wait\n\nShow: map\nUntil: time >= 1\n\n### How long?\n\nAnswer: battery_days\n\n- about 1\n- about 9\n\n"
+    with pytest.raises(ScenarioError, match="not measured during the warm-up"):
+        play(text.replace("## Challenge\n", step + "## Challenge\n\nShow: map"))
+
+
 def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(tmp_path, capsys):
     (tmp_path / "x.md").write_text(LESSON, "utf-8")
     assert main(["lesson", str(tmp_path / "x.md")]) == 0
@@ -217,6 +224,7 @@ def test_only_an_earlier_format_rounds_delays_and_parameters_to_tenths(version, 
         ("sends", 12_345, "12,345"),
         ("hello_s", 0.00004, "0.00004"),
         ("healing", 4.04, "4.0"),
+        ("time", 0.35, "0.4"),
     ],
 )
 def test_a_goal_compares_the_number_that_the_text_shows(name, value, shown):
