@@ -7,6 +7,8 @@ from backend.lessons.format_rules import FormatRules
 from backend.lessons.measures import SECONDS, Value, figure
 from engine.core.errors import ScenarioError
 
+_FARTHEST = 3
+"""The factor by which the right estimate may miss the answer. Beyond it, another option or unit is probably meant."""
 _DAY_S = 86_400
 _UNITS_S = {
     **dict.fromkeys(("µs", "microsecond"), 1e-6),
@@ -40,16 +42,24 @@ def right_option(name: str, answer: Value, options: list[str], rules: FormatRule
         is_estimate = option.lower().startswith("about ")
         value = _value(option, name, rules, is_estimate=is_estimate)
         if value is not None and (is_estimate or math.isclose(value, answer) or math.isclose(value, shown)):
-            candidates.append((round(abs(value - answer), 9), is_estimate, k))
+            candidates.append((round(abs(value - answer), 9), is_estimate, k, value))
     if not candidates:
         return None
-    _, is_estimate, right = min(candidates)
-    for option in options if is_estimate and rules.checks_questions else ():
-        # An option such as "more than 1 year" might be better than the nearest estimate.
+    _, is_estimate, right, value = min(candidates)
+    if is_estimate and rules.checks_questions:
+        _check_estimate(value, answer, options, right)
+    return right
+
+
+def _check_estimate(value: float, answer: float, options: list[str], right: int) -> None:
+    """Raise ScenarioError if an option such as "more than 1 year" or "never" might be better than the nearest estimate."""
+    for option in options:
         if _AMOUNT.search(option) and not _AMOUNT.match(option.lower().removeprefix("about ").lstrip()):
             remedy = "an option that begins with a number or with `about`"
             raise ScenarioError("Answer", option, remedy, "this option cannot be compared with an estimate")
-    return right
+    if not math.isclose(value, answer, rel_tol=1 - 1 / _FARTHEST):
+        remedy = f"an option near {answer:g}, which is in the measure's unit"
+        raise ScenarioError("Answer", options[right], remedy, "the nearest estimate is far from the answer")
 
 
 def _naming(answer: str, options: list[str], rules: FormatRules) -> int | None:
