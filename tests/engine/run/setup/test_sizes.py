@@ -71,6 +71,15 @@ def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactl
         assert texts(each.warnings())[0].startswith("memory = 16 ")
 
 
+def test_a_time_that_a_live_command_has_fixed_is_no_longer_listed_as_automatic():
+    slow = {"radio": {"kind": "ideal", "delay_s": 2}}
+    run = play(document("flooding", GRID, [publish("0", 5)]) | slow, 5)
+    chosen = run.automatic["protocol.params.remember_s"]
+    run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
+    assert run.scenario.protocol.params["remember_s"] == chosen
+    assert run.automatic == Run(run.scenario).automatic == Run.resume(run.snapshot()).automatic
+
+
 def test_an_interactive_command_causes_the_same_table_size_warning_as_its_replay():
     run = play(document("flooding", GRID, [publish("0", 5)]), 5)
     run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
