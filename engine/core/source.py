@@ -11,8 +11,8 @@ from types import CodeType, FunctionType
 from typing import Any, NamedTuple
 
 _GLOBAL_READS = ("LOAD_GLOBAL", "LOAD_NAME")
-_ATTRIBUTE_READS = ("LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR")
-_NO_RESULT = ("POP_", "JUMP", "NOP", "NOT_TAKEN", "KW_NAMES", "STORE_", "END_", "TO_BOOL")
+_ATTRIBUTE_READS = ("LOAD_ATTR", "LOAD_SUPER_ATTR")
+_NO_RESULT = ("POP_", "JUMP", "NOP", "NOT_TAKEN", "STORE_", "END_", "TO_BOOL")
 _COMPUTING = ("BINARY_OP", "COMPARE", "CONTAINS", "FORMAT", "BUILD_STRING")
 _Stack = tuple[tuple[str, ...], ...]
 """For each value on Python's stack, the string literals that it may be."""
@@ -61,6 +61,11 @@ def global_names(code: CodeType) -> set[str]:
     return {x.name for x in references(code) if isinstance(x, _GlobalRead)}
 
 
+def columns(code: CodeType) -> set[tuple[int | None, int]]:
+    """Return the column ranges of a code object's instructions, which tell lambdas in the same line apart."""
+    return {(begin, end) for _, _, begin, end in code.co_positions() if end}
+
+
 def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
     """Return these functions and all functions that they reach through global names, without duplicates."""
     found: dict[int, FunctionType] = {}
@@ -103,13 +108,12 @@ def attribute_accesses(code: CodeType, name: str) -> Iterator[Access]:
     for load, step in pairwise(_steps(code) if name in code.co_names else ()):
         if step.argval == name and step.opname in (*_ATTRIBUTE_READS, "STORE_ATTR"):
             line = (step.positions and step.positions.lineno) or code.co_firstlineno
-            # Since Python 3.12, a flag marks the load of a method, which `dis` shows as "NULL|self".
-            is_called = step.opname == "LOAD_METHOD" or "NULL|self" in step.argrepr
+            is_called = "NULL|self" in step.argrepr  # `dis` shows the load of a method in this way
             yield Access(code, line, _owner(load), step.opname == "STORE_ATTR", is_called)
 
 
 def _owner(load: dis.Instruction) -> str:
-    """Return the variable or attribute that an instruction loads. Newer Pythons may load two; then return the last."""
+    """Return the variable or attribute that an instruction loads. If it loads two variables, return the last."""
     loaded = load.argval[-1] if isinstance(load.argval, tuple) and load.argval else load.argval
     return loaded if isinstance(loaded, str) else ""
 
@@ -127,25 +131,25 @@ def first_arguments(code: CodeType, owners: Sequence[str], method: str, keyword:
         text
         for k, step in enumerate(steps)
         if step.opname in _ATTRIBUTE_READS and step.argval == method and _owner(steps[k - 1]) in owners
-        for arguments, keywords in _calls(code, steps, k + 1)
+        for arguments, keywords in _calls(steps, k + 1)
+        if len(arguments) >= len(keywords)  # in `f(n=self.count)`, the attribute itself has a keyword
         for text in arguments[keywords.index(keyword) - len(keywords) if keyword in keywords else 0]
     }
 
 
-def _calls(
-    code: CodeType, steps: list[dis.Instruction], start: int
-) -> Iterator[tuple[_Stack, Sequence[str]]]:
+def _calls(steps: list[dis.Instruction], start: int) -> Iterator[tuple[_Stack, Sequence[str]]]:
     """Yield the arguments and keywords of the call whose arguments begin at `start`, for each path through them.
 
     This follows the stack, because the columns of the source may be missing, as under `-X no_debug_ranges`.
     """
-    # Since Python 3.13, a call with `*` puts a placeholder between the method and its arguments.
+    # A call with `*` puts a placeholder between the method and its arguments.
     paths: list[tuple[int, _Stack]] = [(start + (steps[start].opname == "PUSH_NULL"), ())]
     for k, stack in paths:  # the list grows while the loop runs
         step = steps[k]
         if len(stack) + _effect(step, jump=False) <= 0 and "CALL" in step.opname:
             if stack:
-                yield _named_arguments(code, steps[k - 1], step, stack)
+                # The last value of a call with keywords is the tuple of these keywords.
+                yield (stack[:-1], steps[k - 1].argval) if step.opname == "CALL_KW" else (stack, ())
             continue
         for following, jump in _successors(steps, k):
             depth = len(stack) + _effect(step, jump=jump)
@@ -174,20 +178,11 @@ def _after(step: dis.Instruction, stack: _Stack, depth: int) -> _Stack:
         return (*stack, *[literal] * (depth - len(stack)))
     if depth == 0 or step.opname.startswith(_NO_RESULT):
         return stack[:depth]
-    if step.opname == "BINARY_SUBSCR" or step.argrepr == "[]":  # the key is not the result
+    if step.argrepr == "[]":  # the key is not the result
         return stack[:depth]
     # A call or a container may pass on any of its values, as `NAMES.get(kind, "other")` does.
     passed_on = () if step.opname.startswith(_COMPUTING) else sorted(set().union(*stack[depth - 1 :]))
     return (*stack[: depth - 1], tuple(passed_on))
-
-
-def _named_arguments(
-    code: CodeType, before: dis.Instruction, call: dis.Instruction, stack: _Stack
-) -> tuple[_Stack, Sequence[str]]:
-    """Return a call's arguments, and the keywords of the last arguments, which the instruction `before` it supplies."""
-    if call.opname == "CALL_KW":
-        return stack[:-1], before.argval
-    return stack, code.co_consts[before.arg or 0] if before.opname == "KW_NAMES" else ()
 
 
 def is_same(a: CodeType, b: CodeType) -> bool:

@@ -38,7 +38,6 @@ STRIDE = 1_000
 MOST_IN_RULE = 200_000
 MOST_ELSEWHERE = 2_000_000
 """The most iterations that one call may take on a small network; see `limit`."""
-_COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 REMEDY = (
     "Change a variable of the loop's condition in each iteration. To wait, end the rule and "
     "continue with net.after(v, delay, m)"
@@ -158,9 +157,9 @@ class _Watch:
         if not looping_frames:
             return STRIDE
         outermost_call = looping_frames[-1]
-        # A comprehension may have a frame of its own, so find the function that contains it.
+        # A generator expression has a frame of its own, so find the function that contains it.
         function = next(
-            (above for above, _ in walk_stack(outermost_call) if above.f_code.co_name not in _COMPREHENSIONS),
+            (above for above, _ in walk_stack(outermost_call) if above.f_code.co_name != "<genexpr>"),
             outermost_call,
         )
         if is_new := outermost_call is not self._call:

@@ -13,7 +13,7 @@ from types import CodeType, FunctionType
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from engine.core.source import is_same, names, nested_codes
+from engine.core.source import columns, is_same, names, nested_codes
 from engine.plain.own_code import OwnCode
 from engine.plugins import loops, node_names, sorted_sets
 from engine.plugins.watched_sites import WatchedSites
@@ -82,7 +82,7 @@ def _rewrite_file(
             k for k, x in enumerate(candidates) if node_names.NAMED in namespace or is_same(x, old_code)
         ]
         if len(matching) > 1:  # several lambdas in a line
-            matching = [k for k in matching if _columns(candidates[k]) >= _columns(old_code)]
+            matching = [k for k in matching if columns(candidates[k]) >= columns(old_code)]
         if not matching:
             missing.append(function)
             continue
@@ -107,8 +107,3 @@ def _codes(tree: ast.Module, path: str) -> defaultdict[tuple[Any, ...], list[Cod
 def _key(code: CodeType) -> tuple[Any, ...]:
     """Return what identifies a function's code across compilations: its name, first line and free variables."""
     return code.co_qualname, code.co_firstlineno, code.co_freevars
-
-
-def _columns(code: CodeType) -> set[Any]:
-    """Return the column ranges of a code object's instructions, which tell lambdas in the same line apart."""
-    return {(begin, end) for _, _, begin, end in code.co_positions() if end}

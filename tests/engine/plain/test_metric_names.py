@@ -37,6 +37,8 @@ CALLS = {
     'self.count("z" + x)': "",
     'f("z", self.count("a"), "y")': "a",
     'self.after(1, self.count, "a")': "a",
+    "f(n=self.count + 1)": "",
+    'f(n=self.count, name="z")': "",
     'x = self.count; f("z")': "",
     'return self.count("a") if x else self.count("b")': "ab",
     'self.count("a" if x else "b", [' + "x, " * 300 + '] if y else "z")': "ab",
