@@ -126,7 +126,8 @@ def unpack(plugin: Mapping[str, Any]) -> None:
     else:
         for path, text in plugin["sources"].items():
             remember_source(path, text)
-        specs = [pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"])]
+        data, python = base64.b64decode(plugin["pickle"]), plugin.get("python", pickles.PYTHON)
+        specs = [pickles.restored(data, plugin["digest"], python, plugin["sources"])]
     registry.add(specs)
     if registry.digest_of(plugin["name"]) != plugin["digest"]:
         allowed = "the same versions of the packages that it imports, on all workers"

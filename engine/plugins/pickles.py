@@ -12,10 +12,10 @@ import dataclasses
 import io
 import pickle
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from enum import Enum
-from functools import _lru_cache_wrapper, cached_property, lru_cache, partial, singledispatch
+from functools import _lru_cache_wrapper, lru_cache, partial, singledispatch
 from inspect import get_annotations, ismemberdescriptor
 from types import CodeType, FunctionType, ModuleType
 from typing import Any, NewType, TypeVar, cast
@@ -28,8 +28,12 @@ from engine.plain import own_modules
 from engine.plain.own_modules import Importer, Use
 from engine.plugins import load, loaded_source, loops, parts
 from engine.plugins.class_hash import Annotations, is_dispatcher
-from engine.plugins.earlier.pickles import Unpickler, present_form
+from engine.plugins.earlier.other_python import OtherPythonUnpickler, is_stub
+from engine.plugins.earlier.pickles import PickledClass, Unpickler, present_form
 from engine.plugins.relative_paths import RelativePaths
+
+PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
+"""The version of Python whose bytecode the pickles of this process contain."""
 
 
 class Pickled:
@@ -185,8 +189,6 @@ def _special(value: Any, *, is_own: bool) -> Any:
     """Tell pickle how to rebuild the values that cloudpickle cannot copy. Return None for all others."""
     if isinstance(value, FunctionType) and value.__code__ is _COUNT:  # a loop counter refers to a stack frame
         return loops.counter, ()
-    if isinstance(value, cached_property):  # it has a lock before Python 3.12
-        return cached_property, (value.func,), {"attrname": value.attrname}
     if value is dataclasses.MISSING:
         return getattr, (dataclasses, "MISSING")
     if is_own and isinstance(value, _lru_cache_wrapper):  # pickle would store only its name
@@ -219,17 +221,39 @@ def _members(classes: Any) -> Iterator[tuple[type, str, Any]]:
                 yield cls, name, member
 
 
-def restored(data: bytes, digest: str) -> ProtocolSpec:
-    """Rebuild a protocol from `Pickled.data`. `digest` is the hash of the original. Raises PluginError."""
-    unpickler, importer = Unpickler(io.BytesIO(data)), Importer()
-    first, following = unpickler.load(), None
+def restored(data: bytes, digest: str, python: str, sources: Mapping[str, str]) -> ProtocolSpec:
+    """Rebuild a protocol from `Pickled.data`. Raises PluginError or ScenarioError.
+
+    digest: the hash of the original. python: the version that has pickled it. sources: the texts of its files.
+    """
+    if python == PYTHON:
+        return _registrable(_read(Unpickler(io.BytesIO(data))), digest)
+    unpickler = OtherPythonUnpickler(io.BytesIO(data), python, sources)
+    sent = _read(unpickler)
+    unpickler.check_sources()
+    if isinstance(sent, PickledClass):
+        # The hash describes what Python generates, such as the type of `int | None`, so no other version can compute it.
+        sent = sent._replace(members=[x for x in sent.members if not is_stub(x[2])], classes=None)
+    spec = _registrable(sent, digest)
+    unpickler.check_rewriting()
+    return spec
+
+
+def _read(unpickler: Unpickler | OtherPythonUnpickler) -> ProtocolSpec | PickledClass:
+    """Read all pickles of a protocol, and complete the copies of its modules."""
+    first, following, importer = unpickler.load(), None, Importer()
     with suppress(EOFError):
         while isinstance(following := unpickler.load(), list):
             for module, name, value in following:
                 importer.modules[module.__name__] = module
                 setattr(module, name, value)
         following |= importer.builtins
-    if isinstance(sent := present_form(first), ProtocolSpec):
+    return present_form(first)
+
+
+def _registrable(sent: ProtocolSpec | PickledClass, digest: str) -> ProtocolSpec:
+    """Return the declaration of an unpickled protocol. It keeps the hash `digest` unless its hash can be computed."""
+    if isinstance(sent, ProtocolSpec):
         return sent
     for holder, name, member in sent.members:
         if name in vars(holder):

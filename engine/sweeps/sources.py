@@ -8,17 +8,15 @@ Files are named by relative paths. Results of Ringcast 2.3.0 and 2.4.0 have abso
 
 import json
 import linecache
-import sys
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
+from engine.plugins.pickles import PYTHON
 from engine.sweeps.folder import SOURCES_FILE, Folder
 from engine.sweeps.grid import Sweep
-
-_PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
 
 
 def pack(sweep: Sweep) -> bytes:
@@ -26,7 +24,7 @@ def pack(sweep: Sweep) -> bytes:
     entries = []
     for name in sweep.plugins:
         entry = plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle", for_storage=True)
-        entries.append(entry | {"python": _PYTHON})
+        entries.append(entry | {"python": PYTHON})
     return json.dumps(entries, indent=1).encode()
 
 
@@ -78,12 +76,6 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
     Afterwards, a protocol of the same name is registered again, and `inspect` finds its source as before.
     """
     name, replaced_protocol = entry["name"], registry.protocols().get(entry["name"])
-    # An entry without text is a pickle with bytecode, which only the same version of Python can run.
-    if "text" not in entry and entry["python"] != _PYTHON:
-        problem = (
-            f"the plug-in {name} was defined in a script or a notebook, and is stored as Python bytecode"
-        )
-        raise ScenarioError("plugins", f"Python {_PYTHON}", f"Python {entry['python']}", problem)
     if "text" in entry:  # a path that no real file has, so that `inspect` keeps finding the stored text
         entry = {**entry, "path": f"stored-{entry['digest']}/{entry['path']}"}
     # Unpacking a pickle puts its sources into `linecache`, so set aside what is cached under the same paths.
@@ -107,6 +99,8 @@ def _unpack(entry: Mapping[str, Any]) -> None:
     try:
         plugin_transfer.unpack(entry)
     except Exception as error:  # a pickle can raise any error
+        if isinstance(error, ScenarioError) and error.path == "plugins":  # it has its own remedy
+            raise
         is_other_code = isinstance(error, ScenarioError) and error.path == "protocol"
         why = "its hash differs from the hash in the sweep" if is_other_code else str(error)
         allowed = f"an unedited {SOURCES_FILE}, and the same versions of the modules that the plug-in imports"

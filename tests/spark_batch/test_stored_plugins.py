@@ -102,8 +102,8 @@ def test_a_class_from_a_script_is_stored_without_the_rest_of_the_script(tmp_path
     )
 
     [entry] = json.loads((path / "plugins.json").read_text())
-    (path / "plugins.json").write_text(json.dumps([entry | {"python": "3.4"}]))
-    with pytest.raises(ringcast.ScenarioError, match=r"bytecode.*Python 3\.4"):
+    (path / "plugins.json").write_text(json.dumps([entry | {"python": "3.12", "sources": {}}]))
+    with pytest.raises(ringcast.ScenarioError, match=r"bytecode.*no matching source.*Python 3\.12"):
         ringcast.read_sweep(path).reproduce(0, trust_plugins=True)
 
 

@@ -2,5 +2,6 @@
 
 Every text that the editor has handed out, and every pickle that a sweep has stored, still runs. `names` finds what has
 moved, `pickles` reads the earlier forms of a pickled protocol, and `added_state` declares what built-in rules have come to
-need. A function whose behaviour has changed keeps a copy here, as in `mpl_scans`.
+need. `other_python` reads the pickles of another version of Python, with `bytecode` and `generated_methods`.
+A function whose behaviour has changed keeps a copy here, as in `mpl_scans`.
 """

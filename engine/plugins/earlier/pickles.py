@@ -2,7 +2,7 @@
 
 import pickle
 from dataclasses import MISSING, fields
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from engine.core.declare import ProtocolSpec
 from engine.plugins.earlier.added_state import with_holding
@@ -10,14 +10,18 @@ from engine.plugins.earlier.names import present_module, present_name
 from engine.plugins.parts import is_built_in_class
 
 
-class Unpickler(pickle.Unpickler):
-    """Finds what a pickle names, also if it has moved since."""
+class PresentNames:
+    """Lets an unpickler find what a pickle names, also if it has moved since."""
 
     def find_class(self, module: str, name: str) -> Any:
-        found = super().find_class(*present_name(module, name))
+        found = cast("Any", super()).find_class(*present_name(module, name))
         if name == "subimport" and "cloudpickle" in module:  # it rebuilds a reference to a whole module
             return lambda stored: found(present_module(stored))
         return found
+
+
+class Unpickler(PresentNames, pickle.Unpickler):
+    """Reads the pickles that this version of Python has written."""
 
 
 class PickledClass(NamedTuple):
