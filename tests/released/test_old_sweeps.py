@@ -5,7 +5,6 @@ import io
 import json
 import re
 import shutil
-import sys
 from statistics import fmean
 
 import pyarrow.parquet as pq
@@ -165,8 +164,6 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
     for file in plugin_files(files_of(path.relative_to(HERE).parts[0])):
         register(file)
     if name_of(path) in ONLY_PICKLED:
-        if sys.version_info[:2] != (3, 11):
-            pytest.skip("the pickle contains bytecode of Python 3.11")
         for plugin in json.loads((path / "plugins.json").read_bytes()):
             unpack(plugin)
     folder = Folder(shutil.copytree(path, tmp_path / "id"))

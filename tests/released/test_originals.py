@@ -1,7 +1,6 @@
 """Tests that the originals include every text that a patch in a link can refer to, also after the source changes."""
 
 import gzip
-import sys
 import zlib
 
 import pytest
@@ -51,8 +50,7 @@ def test_an_original_keeps_its_digest_its_overflows_and_its_hash(tmp_path, versi
     assert run_report(run)["overflows"] == then["overflows"]
     run.advance(scenario["duration_s"])
     assert run.digest == then["digest"]
-    if sys.version_info[:2] == (3, 11):  # which recorded the hashes
-        assert spec.origin.digest == then["hash"]
+    assert spec.origin.digest == then["hash"]
 
 
 @pytest.mark.slow

@@ -30,6 +30,8 @@ EXAMPLES = HERE / "1.0.0" / "examples"
 command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 RESUMES_OLD_SNAPSHOT = re.compile(r" +with warnings\.catch_warnings.*?continues, or warns[^\n]*\n", re.DOTALL)
 """The lines that the upgrade to 3.0.0 removes from a program. It then only runs the snapshot's scenario again."""
+ONLY_PYTHON_3_11 = "sys.version_info[:2] == (3, 11)"
+"""The condition under which a program reproduces a pickled protocol. Since 3.0.0, every version of Python can."""
 _DECLARED = '"protocol_defaults": "declared"'
 OLD_DEFAULTS = {
     '"workload": {"subscribers": 3}}': '"workload": {"subscribers": 3, "start_s": 30}}',
@@ -45,6 +47,7 @@ OLD_DEFAULTS = {
 def upgraded_program(folder, version):
     """Apply the upgrade steps of 3.0.0 to a version's program and to the files that it runs, and return the program."""
     text = RESUMES_OLD_SNAPSHOT.sub("", (program := folder / "program.py").read_text("utf-8"))
+    text = text.replace(ONLY_PYTHON_3_11, "True")
     for old, new in OLD_DEFAULTS.items():
         text = text.replace(old, new)
     program.write_text(text, "utf-8")
@@ -80,9 +83,6 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
     # Only the engine version that took a snapshot accepts it.
     then["engine"] |= {name: False for name in then["engine"] if name.endswith(" is accepted")}
     then["always"] = {k: x for k, x in then["always"].items() if not k.endswith(" continues, or warns")}
-    if sys.version_info[:2] != (3, 11):  # the program then skips the pickle that Python 3.11 wrote
-        then["always"].pop("script-sweep, the stored plug-in runs", None)
-        then["engine"].pop("script-sweep", None)
     if not spark:
         for part in then.values():
             part.pop("sweep", None)

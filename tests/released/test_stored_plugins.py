@@ -2,7 +2,6 @@
 
 import json
 import shutil
-import sys
 import warnings
 from contextlib import nullcontext
 from dataclasses import replace
@@ -23,13 +22,8 @@ from tests.released.withdrawn import WITHDRAWN_WARNINGS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
-NEEDS_3_11 = pytest.mark.skipif(
-    sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11"
-)
-
 
 @pytest.mark.slow
-@NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
     warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": f"{OF_REACH}|of 4 runs"}.get(
@@ -49,7 +43,7 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
     "name",
     [
         "2.5.0/data/sweeps/d97e5430dfc931b2",
-        pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11),
+        "2.5.0/script-sweep",
         "2.6.0/data/sweeps/641673700df7d57a",
         "2.7.0/data/sweeps/222a653d6ef5f1a4",
     ],
@@ -74,7 +68,6 @@ def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
 
 
 @pytest.mark.slow
-@NEEDS_3_11
 @each_version("modules-sweep")
 def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_its_rows(version):
     """The class has its own `position` and `snr_db`, and depends on the unsorted order of a set in its second module."""
@@ -85,7 +78,6 @@ def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_
 
 
 @pytest.mark.slow
-@NEEDS_3_11
 @each_version("declared-sweep")
 def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_fields(own_registry, version):
     with pytest.warns(UserWarning, match="old definition of the number of messages"):
@@ -97,11 +89,10 @@ def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_
 
 
 @pytest.mark.slow
-@NEEDS_3_11
 @each("pickled-plugins.json")
 def test_a_pickled_protocol_that_needs_private_helpers_keeps_its_digest(own_registry, version, name, then):
     """These protocols use `cache`, `singledispatch` and MPL's computed defaults, which no stored sweep does."""
-    unpack(then["plugin"])
+    unpack(then["plugin"] | {"python": "3.11"})  # only the entries of a sweep record the version
     assert ringcast.run(then["scenario"]).digest == then["digest"]
 
 

@@ -4,7 +4,6 @@ Only an entry in corrections.json changes such a digest. Hand-written files stor
 """
 
 import hashlib
-import sys
 from contextlib import suppress
 
 import pandas as pd
@@ -104,8 +103,6 @@ def test_a_sweep_keeps_every_stored_column_and_the_source_of_its_plug_ins(versio
 
 @each("sweep-rows.json", fast="*/ab3ef8f882e96968")
 def test_a_row_of_each_point_gives_its_digest_with_the_stored_plug_in(version, name, then):
-    if name == "script-sweep" and sys.version_info[:2] != (3, 11):
-        pytest.skip("the pickle contains bytecode of Python 3.11")
     results = ringcast.read_sweep(HERE / version / name)
     for run, digest in row_digests(version, name, then).items():
         assert results.reproduce(int(run), trust_plugins=True).digest == digest, run

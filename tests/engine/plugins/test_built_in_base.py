@@ -76,8 +76,7 @@ def test_a_stored_subclass_keeps_its_hash_and_runs_on_an_edited_base_without_cha
     with imported(file := write(tmp_path, FILES)) as cls:
         plugins = [stored(cls), stored(file)]
         delivered = run(register(cls)[0]).report["delivery"]["delivered"]
-    if sys.version_info[:2] == (3, 11):  # the pickle contains bytecode of Python 3.11
-        plugins += json.loads((ROOT / "tests/released/2.4.0/script-sweep/plugins.json").read_bytes())
+    plugins += json.loads((ROOT / "tests/released/2.4.0/script-sweep/plugins.json").read_bytes())
     for package in ("engine", "ringcast", "backend"):
         shutil.copytree(ROOT / package, tmp_path / package)
     base = tmp_path / "engine/protocols/managed_flooding.py"
