@@ -17,7 +17,7 @@ docs:
 
 # The README's moving picture, docs/images/intervals.gif.
 picture: setup
-	.cache/bin/node e2e/readmePicture.ts
+	node e2e/readmePicture.ts
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
 wheel:

@@ -4,11 +4,10 @@ from functools import cache, reduce
 from keyword import iskeyword
 from operator import or_
 from types import UnionType
-from typing import Annotated, Any, NotRequired, get_args, get_origin
+from typing import Annotated, Any, NotRequired, get_args, get_origin, is_typeddict
 
 from pydantic import BaseModel, Field, create_model
 from pydantic.fields import FieldInfo
-from typing_extensions import is_typeddict
 
 from engine.run.measure.report_types import OMIT_NONE
 

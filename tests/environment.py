@@ -14,7 +14,6 @@ import httpx2
 
 from tools import docs, install, static_page, uv, wheel
 from tools.console import ROOT
-from tools.steps import BIN
 
 VERSIONS = re.compile(r"^[a-z0-9][\w.-]*==[^\\\n]+", re.MULTILINE)
 DESCRIPTION = (ROOT / "DESCRIPTION.md").read_text("utf-8")
@@ -73,7 +72,7 @@ def succeed(*command: str | Path, **options) -> str:
 def playwright(*arguments: str, **variables: str) -> None:
     """Run browser tests, which must pass. `variables` are added to their environment."""
     program = ROOT / "node_modules" / "@playwright" / "test" / "cli.js"
-    succeed(BIN / "node", program, "test", *arguments, cwd=ROOT, env=os.environ | variables)
+    succeed("node", program, "test", *arguments, cwd=ROOT, env=os.environ | variables)
 
 
 def uv_pip(*arguments: str | Path) -> str:
@@ -167,7 +166,7 @@ class Environment:
         """Check that a browser sees a publication arrive at each of these URL paths."""
         with self.serving() as http:
             urls = [str(http.base_url.join(path)) for path in paths]
-            printed = succeed(BIN / "node", ROOT / "e2e" / "publicationArrives.ts", *urls)
+            printed = succeed("node", ROOT / "e2e" / "publicationArrives.ts", *urls)
         arrived = [json.loads(line)["delivered"] for line in printed.splitlines()]
         assert len(arrived) == len(paths)
         assert min(arrived) > 0

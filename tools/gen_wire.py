@@ -12,10 +12,9 @@ A test compares these files with what this writes.
 
 import json
 from pathlib import Path
-from typing import Any, get_args
+from typing import Any, get_args, is_typeddict
 
 from pydantic import BaseModel, TypeAdapter
-from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, gallery
 from backend.catalogue import file_formats, networks, protocols

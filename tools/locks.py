@@ -10,7 +10,7 @@ from pathlib import Path
 from tools import install, parts, static_page, uv
 from tools.console import ROOT, Stop, run_logged, say
 from tools.parts import PAGE_LOCK
-from tools.steps import BIN, environment
+from tools.steps import environment
 
 COMPILE = (
     "compile", "--quiet", "--universal", "--generate-hashes",
@@ -34,7 +34,7 @@ def lock(*, upgrade: bool) -> None:
     _compile("requirements-dev", "pyproject.toml", "--all-extras", *newest)
     _lock_page()
     options = ("--package-lock-only", "--ignore-scripts", "--no-audit", "--no-fund")
-    _call("lock npm packages", [BIN / "npm", "update" if upgrade else "install", *options], environment())
+    _call("lock npm packages", ["npm", "update" if upgrade else "install", *options], environment())
     for name in LOCKS:
         if found := HOSTED.search((ROOT / name).read_text()):
             raise Stop(f"{name} names where its packages came from: {found[0].strip()}", code=1)
@@ -57,10 +57,13 @@ def _lock_page() -> None:
     static_page.download_wheels()  # fails if a package has no file for browsers
 
 
-def _compile(name: str, *options: str, python: str = "3.11") -> None:
+def _compile(name: str, *options: str, python: str = "3.15") -> None:
     """Resolve NAME.in into NAME.lock with uv."""
     files = (f"{name}.in", *options, "-o", f"{name}.lock")
-    _call(f"lock {name}", *uv.prepare(*COMPILE, f"--python-version={python}", *files))
+    command, env = uv.prepare(*COMPILE, f"--python-version={python}", *files)
+    # Only the main index: a partial one, such as a folder of wheels, would hide the files for other platforms.
+    env = {key: value for key, value in env.items() if key not in ("UV_INDEX", "UV_FIND_LINKS")}
+    _call(f"lock {name}", command, env)
 
 
 def _call(what: str, command: list[str | Path], env: dict[str, str]) -> None:

@@ -36,9 +36,9 @@ def npm_options(*, tools: bool) -> Command:
     return ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--include=optional", dev]
 
 
-def page(node: Path) -> Command:
+def page() -> Command:
     """Return the command that builds the web UI."""
-    return [node, Path("node_modules", "vite", "bin", "vite.js"), "build", "frontend", "--logLevel", "warn"]
+    return ["node", Path("node_modules", "vite", "bin", "vite.js"), "build", "frontend", "--logLevel", "warn"]
 
 
 def browser_wheels(python: Path, wheels: Path) -> Command:
@@ -49,9 +49,9 @@ def browser_wheels(python: Path, wheels: Path) -> Command:
     return [python, "-m", "pip", "download", *target, *locked, "-d", wheels]
 
 
-def page_file(node: Path, wheels: Path) -> Command:
+def page_file(wheels: Path) -> Command:
     """Return the command that builds the standalone HTML file."""
-    return [node, Path("frontend", "bundle", "page.ts"), wheels, PAGE_FILE]
+    return ["node", Path("frontend", "bundle", "page.ts"), wheels, PAGE_FILE]
 
 
 def docs(python: Path, site: Path) -> Command:

@@ -20,7 +20,7 @@ from tools.reports import Counts
 from tools.steps import PYTHON, digest
 
 RESULTS = CACHE / "results"
-_RELEVANT_VARIABLES = ("CI", "E2E_CHROMIUM", "E2E_MEASURE", "JAVA_HOME", "RINGCAST_NODE", "SPARK_HOME")
+_RELEVANT_VARIABLES = ("CI", "E2E_CHROMIUM", "E2E_MEASURE", "JAVA_HOME", "SPARK_HOME")
 
 
 @dataclass(frozen=True)

@@ -2,7 +2,7 @@
 
 from tools import docs, install, parts
 from tools.console import CACHE, ROOT, say
-from tools.steps import BIN, PYTHON, alone, carry_out, digest, step
+from tools.steps import PYTHON, alone, carry_out, digest, step
 
 WHEELS = CACHE / "page" / "wheels"
 FILE = ROOT / parts.PAGE_FILE
@@ -32,7 +32,7 @@ def build() -> None:
 
     def work() -> None:
         download_wheels()
-        carry_out("build the standalone HTML file", parts.page_file(BIN / "node", WHEELS), ours=True)
+        carry_out("build the standalone HTML file", parts.page_file(WHEELS), ours=True)
 
     with alone():
         label = "Building the standalone HTML file (half a minute)"

@@ -13,7 +13,6 @@ from tools.console import CACHE, ROOT, Stop, last_lines, run_logged, say, show
 
 VENV = ROOT / ".venv"
 PYTHON = VENV / "bin" / "python"
-BIN = CACHE / "bin"
 MODULES = ROOT / "node_modules"
 LOGS = CACHE / "log"
 COMPILED = CACHE / "compiled"
@@ -49,15 +48,11 @@ UNREACHABLE = re.compile(
 def environment() -> dict[str, str]:
     """The environment every later command runs in."""
     env = {name: value for name, value in os.environ.items() if name not in FOREIGN}
-    env["PATH"] = os.pathsep.join([str(BIN), str(VENV / "bin"), env.get("PATH", os.defpath)])
+    env["PATH"] = os.pathsep.join([str(VENV / "bin"), env.get("PATH", os.defpath)])
     env["VIRTUAL_ENV"] = str(VENV)
     env["PIP_DISABLE_PIP_VERSION_CHECK"] = "1"
     env["PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD"] = "1"
     env.setdefault("RINGCAST_CACHE", str(COMPILED))
-    if env.get("LC_ALL") in ("C", "POSIX") and not str(ROOT).isascii():
-        del env[
-            "LC_ALL"
-        ]  # an environment whose .pth file is not yet rewritten would not start in this locale
     return env
 
 

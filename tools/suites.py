@@ -11,7 +11,7 @@ from tools.checks import LIMIT_S, Check, Split, Suite
 from tools.console import CACHE, Stop
 from tools.reports import read_junit, read_playwright, read_vitest
 from tools.selection import LEFT_OUT, left_out
-from tools.steps import BIN, MODULES, VENV
+from tools.steps import MODULES, VENV
 
 REPORTS = CACHE / "report"
 
@@ -159,7 +159,7 @@ _SUITES = [
     ),
     Suite(
         "browsers",
-        [Check("browsers", [BIN / "node", "frontend/baseline/check.ts"], ignores=(*_PROSE, *_PYTHON))],
+        [Check("browsers", ["node", "frontend/baseline/check.ts"], ignores=(*_PROSE, *_PYTHON))],
         "whether the oldest supported browsers have every feature that the web UI uses",
         needs_page=True,
     ),

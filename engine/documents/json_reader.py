@@ -88,9 +88,8 @@ def parse_json(
 
 def _cause(error: json.JSONDecodeError) -> str:
     """Return the cause of a syntax error. Python's message only says what it expected."""
-    before, rest = error.doc[: error.pos].rstrip(), error.doc[error.pos :]
-    # From Python 3.13 on, the position is that of the comma.
-    if closing := re.match(r"\s*+([}\]])" if before.endswith(",") else r",\s*+([}\]])", rest):
+    rest = error.doc[error.pos :]
+    if closing := re.match(r",\s*+([}\]])", rest):
         return f"remove the comma before {closing[1]}"
     if not rest.strip():
         return "the document ends too early; a closing bracket is missing"

@@ -1,8 +1,8 @@
 /** Tests that features which the oldest supported browsers lack are found, or rewritten by the build. */
+import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import ts from 'typescript'
 import { build } from 'vite'
 import { afterAll, expect, it } from 'vitest'
 import { IN_MARKUP, IN_SOURCES, IN_STYLES } from './allowed.ts'
@@ -41,13 +41,16 @@ it('finds newer functions in scripts and Svelte files, and accepts older functio
 
 it('leaves newer methods with common names, and newer patterns, to TypeScript', { timeout: 120_000 }, () => {
   const lines = ['new Set().difference(new Set())', '[1].values().map(String)', '/a/v', '[1].toSorted()']
-  const { config } = ts.readConfigFile(join(FRONTEND, 'tsconfig.json'), ts.sys.readFile)
-  const { options } = ts.parseJsonConfigFileContent(config, ts.sys, FRONTEND)
-  const file = write('a.ts', lines.join(';\n'))
-  const program = ts.createProgram([file], { ...options, configFilePath: join(FRONTEND, 'tsconfig.json') })
-  const source = program.getSourceFile(file)!
-  const errors = program.getSemanticDiagnostics(source)
-  expect(errors.map(({ start = 0 }) => source.getLineAndCharacterOfPosition(start).line)).toEqual([0, 1, 2])
+  const config = {
+    extends: join(FRONTEND, 'tsconfig.json'),
+    compilerOptions: { types: [] },
+    contentMappers: [],
+    include: [write('a.ts', lines.join(';\n'))],
+  }
+  const tsc = join(FRONTEND, '..', 'node_modules', '.bin', 'tsc')
+  const project = write('tsconfig.json', JSON.stringify(config))
+  const { stdout } = spawnSync(tsc, ['--noEmit', '-p', project], { encoding: 'utf8' })
+  expect([...stdout.matchAll(/a\.ts\((\d+),/g)].map((error) => Number(error[1]))).toEqual([1, 2, 3])
 })
 
 it('finds newer HTML', () => {

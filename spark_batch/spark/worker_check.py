@@ -23,13 +23,13 @@ from spark_batch.spark.session import WAITING, Session, spark_name
 PACKAGES = {
     "defusedxml": ("defusedxml", "0.7.1"),
     "filelock": ("filelock", "3.30"),
-    "numba": ("numba", "0.61"),
-    "numpy": ("numpy", "1.26"),
-    "pandas": ("pandas", "2.2"),
+    "numba": ("numba", "0.68"),
+    "numpy": ("numpy", "2.5.2"),
+    "pandas": ("pandas", "3.0.6"),
     "platformdirs": ("platformdirs", "4"),
-    "pyarrow": ("pyarrow", "18"),
-    "pydantic": ("pydantic", "2.12"),
-    "pyyaml": ("yaml", "6.0.1"),
+    "pyarrow": ("pyarrow", "26"),
+    "pydantic": ("pydantic", "2.14"),
+    "pyyaml": ("yaml", "6.0.4"),
 }
 """What workers need: the module of each package, and its lowest version as in pyproject.toml."""
 TOO_NEW = {"numba": "0.69"}

@@ -37,8 +37,6 @@ class Lowest(Environment):
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory):
-    if sys.version_info >= (3, 12):
-        pytest.skip("the lowest versions have wheels for Python 3.11 only")
     environment = Lowest(tmp_path_factory.mktemp("lowest"))
     environment.install_lowest("spark", "docs")
     environment.install(str(built_wheel()), locked=False)
@@ -83,7 +81,6 @@ def test_a_sweep_runs_on_the_bundled_java(installed):
 
 
 def test_the_manual_and_a_figure_can_be_built(installed):
-    """Last, for the extra `research` asks for a newer NetworkX."""
     installed.install_lowest("spark", "docs", "research")
     site = installed.folder / "site"
     succeed(installed.python, "-m", "docs_site", site, cwd=ROOT, env=installed.env)

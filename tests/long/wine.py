@@ -13,7 +13,7 @@ from packaging.markers import Marker
 from backend.settings import ROOT
 from tests.long import apt
 
-PYTHON = "3.11"  # 3.12 crashes under Wine 8 in `platform.platform()`
+PYTHON = "3.15"
 WINDOWS = {
     "os_name": "nt",
     "platform_machine": "AMD64",

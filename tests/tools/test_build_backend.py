@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_a_step_that_fails_ends_the_build_and_is_named(tmp_path, monkeypatch):
-    monkeypatch.setenv("RINGCAST_NODE", "/bin/false")
+    monkeypatch.setattr("tools.node.require", lambda: "/bin/false")
     with chdir(ROOT), pytest.raises(SystemExit, match="could not install npm packages"):
         build_backend.build_wheel(str(tmp_path))
     assert list(tmp_path.iterdir()) == []

@@ -83,7 +83,7 @@ def test_boot_py_parses_on_python_3_4() -> None:
 
 
 def test_too_old_a_python_gives_a_one_line_error(tmp_path: Path) -> None:
-    newer_wanted = (ROOT / "tools" / "boot.py").read_text().replace("NEEDED = (3, 11)", "NEEDED = (3, 99)")
+    newer_wanted = (ROOT / "tools" / "boot.py").read_text().replace("NEEDED = (3, 15)", "NEEDED = (3, 99)")
     (tmp_path / "boot.py").write_text(newer_wanted)
     # No other Python on the PATH to turn to.
     done = call(

@@ -22,7 +22,6 @@ from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario import share_link
-from tests.long import pythons
 from tools import docs, parts
 from tools.console import ROOT
 
@@ -275,9 +274,9 @@ def test_text_from_the_code_is_escaped_for_markdown() -> None:
     assert plain("<b> s* | `a_b`") == r"&lt;b&gt; s\* \| `a_b`"
 
 
-def test_the_installation_page_names_the_tested_versions_of_python_which_begin_with_the_oldest_allowed():
+def test_the_installation_page_names_the_required_versions_of_python_and_node():
     page = (ROOT / "docs/install.md").read_text("utf-8")
-    named = re.search(r"The tested versions of Python are (.*?)\. ", page)[1]
-    assert re.findall(r"3\.\d+", named) == pythons.VERSIONS
+    python, node = re.search(r"Python (\S+) or newer.*?Node\.js (\d+) or newer", page, re.DOTALL).groups()
+    assert f'"node": ">={node}"' in (ROOT / "package.json").read_text("utf-8")
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    assert project["requires-python"] == f">={pythons.VERSIONS[0]}"
+    assert project["requires-python"] == f">={python}"

@@ -235,7 +235,6 @@ class QuestionQueue:
         computation.is_dropped = True
         if not computation.is_started:
             thread.cancel()
-        # This task is being cancelled, and early versions of Python 3.11 cannot time out such a task.
         patience = self._spawn(awake.sleep(computation.asker.answer_s))
         await asyncio.wait([thread, patience], return_when=asyncio.FIRST_COMPLETED)
         patience.cancel()

@@ -13,7 +13,6 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS, MAX_NODES
 from engine.networks.formats.defaults import edge_values, node_values, with_defaults
 
-# Atomic groups, since Python before 3.11.5 matches a possessive group wrongly.
 BLANKS = r"(?>(?:\s++|//[^\n]*+|\#[^\n]*+|/\*(?s:.*?)\*/)*)"
 QUOTED = r'"(?>(?:[^"\\]++|\\(?s:.))*)"'
 WORD = r"(?:(?<![\w.])-)?(?>(?:[\w.]|[^\x00-\x7f\s]|(?<=\d[eE])[+-](?=\d))+)"

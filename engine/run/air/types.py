@@ -4,10 +4,9 @@ Nodes are indices into the world, and times are virtual seconds since the start 
 in `Air.frames`. The lists only grow and their items never change, so a live session sends each item once.
 """
 
-from typing import Annotated, NotRequired
+from typing import Annotated, NotRequired, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 
 class AirWoken(TypedDict):

@@ -1,9 +1,8 @@
 """Declares the JSON data for a protocol's source, the trace of a step, the messages in flight and verdicts."""
 
-from typing import Annotated, Literal
+from typing import Annotated, Literal, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 How = Literal["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]
 Cause = Literal["message", "timer", "command", "own-message", "returned", "start"]

@@ -5,10 +5,9 @@ interval runs clockwise from `start` to `end`, and excludes both; equal ends mea
 their items never change, so a live session sends each item once.
 """
 
-from typing import Annotated, Literal
+from typing import Annotated, Literal, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 
 class Jump(TypedDict):

@@ -6,10 +6,9 @@ also known for stored sweeps.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Annotated, Any, NamedTuple
+from typing import Annotated, Any, NamedTuple, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 from engine.radios.radio import Radio
 from engine.run.simulation.energy import tx_dbm

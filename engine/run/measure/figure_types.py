@@ -1,9 +1,8 @@
 """Declares the metrics of a run so far, which `engine.run.measure.figures` computes and the server returns as JSON."""
 
-from typing import Annotated, Any, Literal, NotRequired
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 from engine.documents.field_types import if_set
 from engine.run.measure.comparability import Incomparable

@@ -3,10 +3,9 @@
 Everything follows from the declarations. A timer only belongs to its layer: nothing says that it has caused a delay.
 """
 
-from typing import Annotated
+from typing import Annotated, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.core.declare import Layer, Param
 from engine.run.state import RunState

@@ -7,10 +7,9 @@ The report counts by the same rule, but for the last fault that did harm, and on
 
 from collections.abc import Iterable, Sequence
 from math import inf, nextafter
-from typing import Annotated
+from typing import Annotated, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.run.measure import delivery_states
 from engine.run.records.deliveries import Publication, made_between

@@ -16,10 +16,9 @@ concern it (`Metric.barred_by`), and `standing_for` applies that declaration, bo
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from typing import Annotated, Literal, NamedTuple
+from typing import Annotated, Literal, NamedTuple, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 ENOUGH = 0.9
 """Below this share of the best rival's reach, a value cannot win."""

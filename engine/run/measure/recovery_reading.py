@@ -4,10 +4,9 @@ Its times are those of the report's episodes. This module chooses only the phase
 """
 
 from itertools import takewhile
-from typing import Annotated, Any, Literal, NamedTuple, TypeAlias
+from typing import Annotated, Any, Literal, NamedTuple, TypeAlias, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.mobility.trace import Trace
 from engine.run.measure.link_measurement import measured_at

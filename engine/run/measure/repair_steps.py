@@ -12,10 +12,9 @@ from collections.abc import Sequence
 from itertools import pairwise
 from math import inf
 from operator import itemgetter
-from typing import Annotated, Any, Literal, TypeAlias
+from typing import Annotated, Any, Literal, TypeAlias, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.run.simulation.failed_part import FailedPart
 from engine.run.simulation.step_log import KEPT

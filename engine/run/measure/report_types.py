@@ -1,9 +1,8 @@
 """Declares the run report, which `ringcast run` writes and GET /api/sessions/{id}/report returns."""
 
-from typing import Annotated, Any, Literal, NotRequired
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.run.warnings.direct_links import DirectLinks
 

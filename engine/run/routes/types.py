@@ -1,9 +1,8 @@
 """Declares the JSON data that describes routing entries. Nodes are indices, times are virtual seconds, and -1 is none."""
 
-from typing import Annotated, Any, Literal, NotRequired
+from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 
 def _optional(description: str) -> Any:

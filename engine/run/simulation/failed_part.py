@@ -1,10 +1,9 @@
 """Finds out whether the link or node that a command is about to fail is a part of the protocol's tree."""
 
 from collections.abc import Collection
-from typing import Annotated, Literal
+from typing import Annotated, Literal, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.commands.outage import Target, only_part
 from engine.run.simulation.simulation import Simulation

@@ -7,10 +7,9 @@ that are switched on at the start. It changes nothing in the run.
 import math
 from bisect import bisect_left
 from collections.abc import Iterable
-from typing import Annotated
+from typing import Annotated, TypedDict
 
 from pydantic import Field, with_config
-from typing_extensions import TypedDict
 
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.core.warning_text import either, titled

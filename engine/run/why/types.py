@@ -1,9 +1,8 @@
 """Declares the JSON data that explains a publication's deliveries, and the origin of a value at a node."""
 
-from typing import Annotated, Literal, NotRequired
+from typing import Annotated, Literal, NotRequired, TypedDict
 
 from pydantic import Field
-from typing_extensions import TypedDict
 
 from engine.run.air.types import Air
 from engine.run.code.types import CodePlace

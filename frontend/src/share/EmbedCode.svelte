@@ -5,17 +5,20 @@
   import { pinnedPage } from '../wire/api'
   import type { SharedLink } from '../wire/messages.gen'
   import { PANELS, embeddingQuery } from '../util/embedding'
-  import type { Embedding } from '../util/embedding'
+  import type { Embedding, Panel } from '../util/embedding'
 
   /** `address`: where others open this page. `moment` begins three seconds before the end of `whole`. */
   let { address, whole, moment }: { address: string; whole: SharedLink; moment: SharedLink } = $props()
 
-  const chosen = $state<Embedding>({ panels: ['overlay'], theme: null, play: true })
-  const rest = $derived(`${embeddingQuery(chosen)}#${(chosen.play ? moment : whole).fragment}`)
+  const ALL = Object.keys(PANELS) as Panel[]
+  const shown = $state<Record<Panel, boolean>>({ overlay: true, timeline: false, inspector: false })
+  const chosen = $state<Omit<Embedding, 'panels'>>({ theme: null, play: true })
+  const panels = $derived(ALL.filter((panel) => shown[panel]))
+  const rest = $derived(`${embeddingQuery({ ...chosen, panels })}#${(chosen.play ? moment : whole).fragment}`)
 
   /** Returns the HTML of an iframe that loads `src`. */
   function code(src: string): string {
-    const height = chosen.panels.includes('timeline') ? '780' : '540'
+    const height = shown.timeline ? '780' : '540'
     const title = run.scenario?.name || 'Ringcast'
     const attributes = { title, width: '100%', height, loading: 'lazy', src }
     return Object.assign(document.createElement('iframe'), attributes).outerHTML
@@ -23,8 +26,8 @@
 </script>
 
 <div class="choices">
-  {#each Object.entries(PANELS) as [panel, title] (panel)}
-    <label class="flex-row"><input type="checkbox" value={panel} bind:group={chosen.panels} />{title}</label>
+  {#each ALL as panel (panel)}
+    <label class="flex-row"><input type="checkbox" bind:checked={shown[panel]} />{PANELS[panel]}</label>
   {/each}
   <label class="flex-row"><input type="checkbox" bind:checked={chosen.play} />Start automatically</label>
 </div>

@@ -6,7 +6,7 @@
 <p>The whole program runs in this page. Nothing that you do leaves your computer.</p>
 <p>
   Installed on a computer, Ringcast also repeats a run with other settings (sweeps), lets others watch live,
-  and makes short links. It needs Python 3.11 or newer. In the folder with its source code:
+  and makes short links. It needs Python 3.15 and Node.js 26, or newer. In the folder with its source code:
 </p>
 <pre>./run</pre>
 <details>
