@@ -68,7 +68,7 @@ def _fused(handler: Callable[..., None]) -> Fused:
         raise _Unfit
     # The source must compile to the running code, or else the file has changed since it was loaded.
     again = [c for c in compile(tree, code.co_filename, "exec").co_consts if isinstance(c, CodeType)]
-    if [_content(c) for c in again] != [_content(code)]:
+    if [_content(c) for c in again if c.co_name != "__annotate__"] != [_content(code)]:
         raise _Unfit
     st, net, v, j, m = code.co_varnames[:5]
     # Count the assignments to each local. A handler must not assign to a parameter, or use the syntax in UNFIT.
