@@ -22,6 +22,7 @@ sparse stress model (2017).
 import math
 from collections.abc import Sequence
 
+from engine.core.ordered_sum import ordered_sum
 from engine.core.rng import Stream
 from engine.networks.network import Pairs, components, hops_from
 from engine.networks.packing import pack, push_apart, turn_flat
@@ -113,9 +114,9 @@ def _first_drawing(n: int, pivots: list[tuple[int, dict[int, int]]], draw: Strea
     k = min(len(pivots), 24)
     squared_hops = [[float(hops[v]) ** 2 for _, hops in pivots[:k]] for v in range(n)]
     # Double-centre the matrix, which has a row for each node and a column for each pivot.
-    row_means = [sum(r) / k for r in squared_hops]
-    column_means = [sum(squared_hops[v][c] for v in range(n)) / n for c in range(k)]
-    mean = sum(row_means) / n
+    row_means = [ordered_sum(r) / k for r in squared_hops]
+    column_means = [ordered_sum(squared_hops[v][c] for v in range(n)) / n for c in range(k)]
+    mean = ordered_sum(row_means) / n
     centred = [
         [-(d - row_means[v] - column_means[c] + mean) / 2 for c, d in enumerate(r)]
         for v, r in enumerate(squared_hops)
@@ -136,7 +137,7 @@ def _first_drawing(n: int, pivots: list[tuple[int, dict[int, int]]], draw: Strea
         axes.append(_main_direction(gram, axes, draw))
     points = []
     for r in centred:
-        px, py = (sum(c * u for c, u in zip(r, axis, strict=True)) for axis in axes)
+        px, py = (ordered_sum(c * u for c, u in zip(r, axis, strict=True)) for axis in axes)
         points.append((px, py))
     return _scaled(points, squared_hops, draw)
 
@@ -147,9 +148,9 @@ def _scaled(points: list[Point], square: list[list[float]], draw: Stream) -> lis
     `square` has each node's squared hop distances to the pivot nodes.
     """
     n = len(points)
-    rms_radius = math.sqrt(sum(px * px + py * py for px, py in points) / n) or 1.0
+    rms_radius = math.sqrt(ordered_sum(px * px + py * py for px, py in points) / n) or 1.0
     # The mean squared distance between points is twice their mean squared distance from the centre.
-    target_radius = math.sqrt(sum(sum(r) for r in square) / (2 * n * len(square[0]))) or 1.0
+    target_radius = math.sqrt(ordered_sum(ordered_sum(r) for r in square) / (2 * n * len(square[0]))) or 1.0
     scale = target_radius / rms_radius
     return [
         (px * scale + draw.uniform() * 0.4 - 0.2, py * scale + draw.uniform() * 0.4 - 0.2)
@@ -164,10 +165,10 @@ def _main_direction(matrix: list[list[float]], found: list[list[float]], draw: S
     for _ in range(60):
         # Remove the components along the known eigenvectors, then multiply by the matrix and normalise.
         for u in found:
-            projection = sum(a * b for a, b in zip(u, v, strict=True))
+            projection = ordered_sum(a * b for a, b in zip(u, v, strict=True))
             v = [b - projection * a for a, b in zip(u, v, strict=True)]
-        v = [sum(a * b for a, b in zip(r, v, strict=True)) for r in matrix]
-        norm = math.sqrt(sum(a * a for a in v))
+        v = [ordered_sum(a * b for a, b in zip(r, v, strict=True)) for r in matrix]
+        norm = math.sqrt(ordered_sum(a * a for a in v))
         # The matrix has no further direction, for example because all nodes lie on a line.
         if norm < 1e-12:
             return [0.0] * k

@@ -3,6 +3,7 @@
 import math
 from collections.abc import Sequence
 
+from engine.core.ordered_sum import ordered_sum
 from engine.networks.regular_layout import ASPECT
 
 BESIDE = ((1, 0), (-1, 1), (0, 1), (1, 1))
@@ -58,12 +59,12 @@ def _extent(values: list[float]) -> float:
 def turn_flat(points: Sequence[Point]) -> list[Point]:
     """Return the points centred, and rotated so that their longest direction is horizontal."""
     n = len(points)
-    mean_x, mean_y = sum(p[0] for p in points) / n, sum(p[1] for p in points) / n
+    mean_x, mean_y = ordered_sum(p[0] for p in points) / n, ordered_sum(p[1] for p in points) / n
     centred = [(px - mean_x, py - mean_y) for px, py in points]
     # The second moments of the points determine their principal axis.
-    xx = sum(px * px for px, _ in centred)
-    yy = sum(py * py for _, py in centred)
-    xy = sum(px * py for px, py in centred)
+    xx = ordered_sum(px * px for px, _ in centred)
+    yy = ordered_sum(py * py for _, py in centred)
+    xy = ordered_sum(px * py for px, py in centred)
     anisotropy = math.sqrt((xx - yy) ** 2 / 4 + xy * xy)
     # The points extend equally in all directions, so no rotation is better than another.
     if anisotropy < 1e-9:
@@ -86,7 +87,7 @@ def pack(parts: Sequence[Sequence[Point]]) -> list[Point]:
             (left, top, max(p[0] for p in points) - left + gap, max(p[1] for p in points) - top + gap)
         )
     widest = max(w for _, _, w, _ in boxes)
-    ideal_width = math.sqrt(sum(w * h for _, _, w, h in boxes) * ASPECT)
+    ideal_width = math.sqrt(ordered_sum(w * h for _, _, w, h in boxes) * ASPECT)
     # Try row widths from 0.8 to 1.5 times the ideal width. Each result is (offsets, total width, total height).
     arrangements = [_rows(boxes, max(widest, ideal_width * (0.8 + 0.1 * k))) for k in range(8)]
     # Take the arrangement that fits the smallest picture of the desired aspect ratio.

@@ -3,6 +3,7 @@
 import math
 from collections.abc import Iterable, Sequence
 
+from engine.core.ordered_sum import ordered_sum
 from engine.core.rng import Stream
 from engine.networks.layout import lay_out
 from engine.networks.network import Pairs
@@ -62,8 +63,8 @@ def _join(points: list[Point | None], adjacency: list[list[int]], length: float)
             norm = math.sqrt(dx * dx + dy * dy) or 1.0
             offset = length if len(neighbour_points) == 1 else length / 3
             mx, my = (
-                sum(p[0] for p in neighbour_points) / len(neighbour_points),
-                sum(p[1] for p in neighbour_points) / len(neighbour_points),
+                ordered_sum(p[0] for p in neighbour_points) / len(neighbour_points),
+                ordered_sum(p[1] for p in neighbour_points) / len(neighbour_points),
             )
             placements.append((v, (mx + dx / norm * offset, my + dy / norm * offset)))
         # The positions are stored only here, so that the nodes of one frontier do not influence each other.

@@ -7,6 +7,7 @@ import math
 from typing import Any
 
 from engine.core.medium import ieee802154 as rules
+from engine.core.ordered_sum import ordered_sum
 from engine.documents.field_types import WholeNumber
 from engine.documents.variant import Preset
 from engine.radios.mac_choice import MacSettings
@@ -76,10 +77,8 @@ def bit_error_rate(ratio: float) -> float:
     """
     if ratio > 10.0:  # below 10⁻⁴²
         return 0.0
-    total = 0.0
-    for k in range(2, 17):  # not `sum`, which rounds differently from Python 3.12 on
-        total += (-1) ** k * math.comb(16, k) * exp(20.0 * ratio * (1.0 / k - 1.0))
-    return total / 30.0
+    terms = ((-1) ** k * math.comb(16, k) * exp(20.0 * ratio * (1.0 / k - 1.0)) for k in range(2, 17))
+    return ordered_sum(terms) / 30.0
 
 
 def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:

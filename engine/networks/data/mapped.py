@@ -11,6 +11,7 @@ This takes minutes for the largest network, so it runs only when the built-in da
 import math
 from collections.abc import Sequence
 
+from engine.core.ordered_sum import ordered_sum
 from engine.core.rng import Stream
 from engine.networks.packing import BESIDE, push_apart
 from engine.networks.regular_layout import ASPECT
@@ -113,7 +114,9 @@ def _anchors(
             v: [p for w in adjacency[v] if (p := points[w]) is not None] for v in next_frontier
         }
         for v in next_frontier:
-            mx, my = (sum(p[a] for p in neighbour_points[v]) / len(neighbour_points[v]) for a in (0, 1))
+            mx, my = (
+                ordered_sum(p[a] for p in neighbour_points[v]) / len(neighbour_points[v]) for a in (0, 1)
+            )
             points[v] = (mx + stream.uniform() - 0.5, my + stream.uniform() - 0.5)
         frontier = next_frontier
     return [p for p in points if p is not None]

@@ -408,3 +408,10 @@ def test_built_in_city_meshes_omit_the_real_names_and_coordinates_of_their_route
     data = json.loads((DATA / f"{city}.json").read_text("utf-8"))
     assert data.keys() == {"nodes", "names", "x", "y", "links", "quality"}
     assert data["names"] == [f"R{node}" for node in data["nodes"]]
+
+
+def test_a_drawing_keeps_the_positions_on_which_stored_runs_rely():
+    """The position was computed with Python 3.11. The built-in `sum` of later versions gives 756.59."""
+    tree = {(v * v // 7 % v, v) for v in range(1, 100)}
+    x, _ = lay_out(100, sorted(tree | {(v, v + 3) for v in range(0, 97, 5)}))
+    assert x[3] == 783.64
