@@ -146,7 +146,9 @@ def test_a_matrix_that_may_contain_loss_rates_is_refused_as_ambiguous():
     "graph", [nx.cycle_graph("abcde"), nx.cycle_graph(range(1, 6)), nx.path_graph(4), nx.petersen_graph()]
 )
 def test_an_adjacency_list_with_nodes_in_the_data_frame_index_is_refused_until_the_index_is_reset(graph):
-    frame = pd.DataFrame.from_dict(nx.to_dict_of_lists(graph), orient="index")
+    most = max(degree for _, degree in graph.degree)
+    padded = {node: [*graph[node], *[None] * (most - len(graph[node]))] for node in graph}
+    frame = pd.DataFrame.from_dict(padded, orient="index")
     for options in ({}, {"format": "adjlist"}):
         with pytest.raises(ringcast.ScenarioError, match="reset_index"):
             run(frame, **options)

@@ -220,7 +220,7 @@ def _notes_on_failed_rows(
 ) -> list[str]:
     """Return a note that counts the rows with a ratio of 0 whose nodes no other row links."""
     failed = (pair for pair, ratio in zip(pairs, ratios, strict=True) if ratio == 0)
-    count = sum(draft.links.keys().isdisjoint((pair, pair[::-1])) for pair in failed)
+    count = sum(pair not in draft.links and pair[::-1] not in draft.links for pair in failed)
     if not count:
         return []
     if "pdr" in used and "state" not in used:

@@ -180,7 +180,7 @@ def test_the_package_check_refuses_a_numba_that_is_too_new_and_names_the_support
 
 
 def test_the_package_check_names_only_the_workers_with_a_problem():
-    fine = {"python": "/p", "versions": {"pydantic": "2.12.0", "filelock": "3.100.1"}, "faults": {}}
+    fine = {"python": "/p", "versions": {"pydantic": "2.14.0", "filelock": "3.100.1"}, "faults": {}}
     old = {**fine, "versions": {"pydantic": "2.9.2"}}
     with pytest.raises(WorkerError) as refusal:
         check_packages([{**fine, "host": "z"}, *({**old, "host": host} for host in "abcdea")])
