@@ -131,5 +131,6 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
     out = io.BytesIO()
     # The picture was drawn enlarged, so that scaling it down smooths the lines. A small palette keeps the file small.
     small = image.resize((WIDTH, HEIGHT), Image.Resampling.LANCZOS)
-    small.quantize(COLOURS).save(out, "PNG", optimize=True)
+    # Median cut keeps the colours of filled areas. Pillow's default, the octree, averages them with nearby shades.
+    small.quantize(COLOURS, Image.Quantize.MEDIANCUT).save(out, "PNG", optimize=True)
     return out.getvalue()
