@@ -108,6 +108,14 @@ class _SkippingLoop(asyncio.SelectorEventLoop):
         future.add_done_callback(finished)
         return future
 
+    async def shutdown_default_executor(self, timeout: float | None = None) -> None:
+        """Wait for the worker threads in real time. A skipped `timeout` would expire before they could end."""
+        self._skipping._workers += 1
+        try:
+            await super().shutdown_default_executor(timeout)
+        finally:
+            self._skipping._workers -= 1
+
 
 class Sink:
     """A fake WebSocket that discards everything sent to it."""
