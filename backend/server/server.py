@@ -39,9 +39,13 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
     greeting = where(host, sock.getsockname()[1], https, settings.public_path("/"))
     certificate_file = settings.data / CERTIFICATE if https else None
     if certificate_file is not None:
-        greeting += "\n" + _certify(
-            certificate_file, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host}
-        )
+        try:
+            greeting += "\n" + _certify(
+                certificate_file, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host}
+            )
+        except BaseException:
+            state_of(app).store.close()  # the application, which closes it at shutdown, will not start
+            raise
     connection_limits = most_connections(settings.max_viewers, allow_many_files())
     # A request passes `Forwarded`, which applies a proxy's headers, and then `Admission`, which enforces the limits.
     forwarded = Forwarded(Admission(app, state_of(app).operator_key, *connection_limits), settings)

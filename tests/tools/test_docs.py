@@ -4,13 +4,14 @@ import csv
 import json
 import re
 import tomllib
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 from fastapi.testclient import TestClient
 
 from backend import cli, lessons
-from backend.http.app import create_app
+from backend.http.app import create_app, state_of
 from backend.lessons.subjects import SUBJECTS, subject_of
 from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
@@ -128,8 +129,9 @@ def test_every_verdict_on_a_published_claim_cites_the_section_or_slides_that_mak
 
 @pytest.mark.slow
 def test_the_built_manual_lists_every_route_and_every_setting(site, tmp_path):
-    client = TestClient(create_app(Settings(data=tmp_path)), base_url="http://127.0.0.1")
-    paths = client.get("/api/openapi.json").json()["paths"]
+    app = create_app(Settings(data=tmp_path))
+    with closing(state_of(app).store):  # the application is not started, so it does not close its database
+        paths = TestClient(app, base_url="http://127.0.0.1").get("/api/openapi.json").json()["paths"]
     listed = re.findall(r"<td><code>(\w+ /api/[^<]*)</code></td>", (site / "api.html").read_text("utf-8"))
     assert set(listed) == {f"{method.upper()} {path}" for path in paths for method in paths[path]}
     page = (site / "settings.html").read_text("utf-8")

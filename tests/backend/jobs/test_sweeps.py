@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -222,13 +222,13 @@ def test_the_operator_can_cancel_any_sweep(own_server: Callable[..., Serving]) -
 
 
 def test_an_old_database_table_of_sweeps_is_migrated_by_adding_the_owner_column(tmp_path: Path) -> None:
-    store = Store(tmp_path)
-    with store.database() as db:
-        db.execute(TABLE.replace(",\n    owner TEXT NOT NULL DEFAULT ''", ""))
-        assert "owner" not in {row[1] for row in db.execute("PRAGMA table_info(sweeps)")}
-    table = Table(store)
-    table.save(Entry("a", "A", "done", 1.0, 1.0, 2, 1))
-    assert [(entry.id, entry.owner) for entry in Table(store).all()] == [("a", "")]
+    with closing(Store(tmp_path)) as store:
+        with store.database() as db:
+            db.execute(TABLE.replace(",\n    owner TEXT NOT NULL DEFAULT ''", ""))
+            assert "owner" not in {row[1] for row in db.execute("PRAGMA table_info(sweeps)")}
+        table = Table(store)
+        table.save(Entry("a", "A", "done", 1.0, 1.0, 2, 1))
+        assert [(entry.id, entry.owner) for entry in Table(store).all()] == [("a", "")]
 
 
 @pytest.mark.slow

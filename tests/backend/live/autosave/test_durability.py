@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -206,8 +207,7 @@ def test_saving_the_progress_of_a_changed_session_does_not_mark_the_session_as_u
         progress=lambda: Progress("s", 1.0, True),
         set_saved=told.append,
     )
-    saving = Saving(Store(tmp_path))
-    asyncio.run(saving.progress([session]))
-    saving.close()
+    with closing(Store(tmp_path)) as store, closing(Saving(store)) as saving:
+        asyncio.run(saving.progress([session]))
     assert session.saved_progress is not None
     assert False not in told
