@@ -11,9 +11,10 @@ export const IN_SOURCES = [
 export const IN_LIBRARIES = [
   // CodeMirror and Svelte test for these features before they use them.
   ['EditContext', 'editContext', 'getComposedRanges', 'navigator.scheduling', 'trustedTypes'],
-  ['cancelIdleCallback', 'requestIdleCallback'],
+  ['cancelIdleCallback', 'moveBefore', 'requestIdleCallback'],
   // Objects of CodeMirror and Plot have members of these names.
   ['addElement', 'ariaDescription', 'closedBy', 'getName', 'intersection', 'isError', 'toArray', 'windows'],
+  ['scrollParent'],
 ].flat()
 
 /** Only keyboards on a screen need this attribute, and their browsers have it. */
