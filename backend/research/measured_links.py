@@ -115,7 +115,7 @@ def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
     """
     draw, n = np.random.default_rng(seed), like.shape[1]
     site = Builtin(kind="builtin", name="iotlab-grenoble", range_m=3).build(drawn=False).positions
-    positions = [site[v] for v in draw.choice(np.arange(len(site)), n, replace=False)]
+    positions = [site[v] for v in draw.choice(np.arange(len(site)), (n,), replace=False)]
     radio, pairs = LogDistance(kind="log-distance", mac="ieee802.15.4"), list(combinations(range(n), 2))
     # Tabulate the delivery ratio by received power.
     levels_dbm = np.arange(-115, -85, 0.05)
