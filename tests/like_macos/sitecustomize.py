@@ -59,3 +59,4 @@ resource.setrlimit = _set_limit
 del resource.prlimit
 for _name in ("sched_getaffinity", "sched_setaffinity", "pidfd_open", "memfd_create", "pipe2", "fdatasync"):
     vars(os).pop(_name, None)
+os.process_cpu_count = os.cpu_count  # as without `sched_getaffinity`
