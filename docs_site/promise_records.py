@@ -58,7 +58,7 @@ def replayed(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     with _beyond(spec, limit) as promises:
         try:
             failure = Checker(spec.name, promises).examine(found.case)[0]
-        except (InvalidCase, ScenarioError):
+        except InvalidCase, ScenarioError:
             return None
     return replace(found, failure=failure) if failure else None
 

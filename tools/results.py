@@ -46,7 +46,7 @@ def inputs(check: Check) -> str:
         if not (files := list(filter(Path.is_file, paths))):  # an enclosing repository ignores this folder
             return ""
         contents = digest(files)
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return ""
     settings = [os.environ.get(name) for name in _RELEVANT_VARIABLES]
     described = repr((contents, check.command, check.env, settings, PYTHON.resolve()))
@@ -57,7 +57,7 @@ def last(check: Check) -> Result:
     """The stored result. A missing or damaged file gives an empty result, so the check runs again."""
     try:
         return Result(**json.loads((RESULTS / f"{check.name}.json").read_text()))
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return Result()
 
 

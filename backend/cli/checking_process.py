@@ -77,7 +77,7 @@ def check_apart(
             if isinstance(message, CheckReport):
                 return message
             on_progress(progress := message)
-    except (EOFError, OSError):
+    except EOFError, OSError:
         # The pipe has closed without a report. After the deadline, that counts as a timeout.
         if time.monotonic() < deadline:
             return without_result("error", "The code ended its process before the check was over.")

@@ -68,7 +68,7 @@ def _ask(method: str, id: str = "") -> Any:
             connection.request(method, path, headers={"Authorization": f"Bearer {key}"})
             response = connection.getresponse()
             answer = json.load(response)
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         raise no_server from None
     if response.status != 200:
         error = answer["error"]

@@ -34,7 +34,7 @@ def _is_standard_output(name: str | None) -> bool:
         file = os.stat(name)
         # Windows gives all devices the number 0.
         return bool(file.st_ino) and os.path.samestat(file, os.fstat(sys.stdout.fileno()))
-    except (OSError, ValueError, AttributeError):  # a new file, or standard output is no file
+    except OSError, ValueError, AttributeError:  # a new file, or standard output is no file
         return False
 
 

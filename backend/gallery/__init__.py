@@ -104,7 +104,7 @@ def _first_network(name: str, own: Path | None) -> Thumbnail | None:
     try:
         base = examples.scenario(str(changes.pop("example"))) if "example" in changes else {}
         return of_scenario(load_scenario(merged(base, changes)))
-    except (ScenarioError, Refusal):
+    except ScenarioError, Refusal:
         return None  # Opening the lesson reports the error, with its file and line.
 
 

@@ -144,7 +144,7 @@ def _interpret(run: Run, end_s: float, events: int, show: Callable[[Run], object
         try:
             if (compiled := _take_over(run, code, saving_s, has_free_core)) is not None:
                 return compiled
-        except (OutsideSubset, ScenarioError):  # also if its arrays need too much memory
+        except OutsideSubset, ScenarioError:  # also if its arrays need too much memory
             return run
         cpu_at_sample, virtual_at_sample = time.thread_time(), run.now
     cpu_s = time.thread_time() - cpu_start

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 from html import escape
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
@@ -19,8 +19,6 @@ from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, as_document
 from engine.scenario.schedule import Schedule
 from engine.scenario.share_link import Shared
-
-T = TypeVar("T")
 
 WIDTH, HEIGHT, MARGIN = 1_200, 630, 70
 """The picture size that chat programs ask for, and its margin, in pixels."""
@@ -49,7 +47,7 @@ def card_of(shared: Shared) -> Card:
     return Card(shared.question or scenario.name or "A run in Ringcast", about)
 
 
-def remember(latest: dict[str, T], name: str, value: T) -> T:
+def remember[T](latest: dict[str, T], name: str, value: T) -> T:
     """Store the value in the cache `latest`, evict the oldest entries beyond MOST_KEPT, and return the value."""
     latest[name] = value
     while len(latest) > MOST_KEPT:

@@ -154,7 +154,7 @@ class Player:
         """Call a function in a thread, so that pings are still answered, and answer the request `id` with its outcome."""
         try:
             self._reply(id, "response", await asyncio.to_thread(carry_out, call), 200, {})
-        except (MemoryError, RuntimeError):  # the latter if there is no memory for a thread
+        except MemoryError, RuntimeError:  # the latter if there is no memory for a thread
             os._exit(EXIT_NO_MEMORY)
 
     async def _park(self, id: int) -> None:

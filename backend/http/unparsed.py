@@ -32,7 +32,7 @@ class Body(NamedTuple):
             raise Refusal.of(422, first_problem(problems)) from None
         except json.JSONDecodeError as error:
             raise Refusal(422, "body", "", f"valid JSON ({error.msg})", "not JSON") from None
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             message, allowed = MESSAGES[400]
             raise Refusal(400, self.path, "", allowed, message) from None
 

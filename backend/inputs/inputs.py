@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, NamedTuple, cast
 
 from backend.errors import Refusal
 from backend.inputs.files import read_file
@@ -22,7 +22,6 @@ from engine.networks.formats.notes import kind_of
 from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
 
-_Read = TypeVar("_Read", bound=Callable[..., Any])
 MOST_KEPT = 4
 """The number of results that `read_once` remembers. The readers limit the size of each result too."""
 
@@ -167,7 +166,7 @@ def _missing(name: str) -> ScenarioError | Refusal:
     return Refusal(404, "network", name, one_of(name, names), "no such file or built-in network")
 
 
-def read_once(read: _Read) -> _Read:
+def read_once[Read: Callable[..., Any]](read: Read) -> Read:
     """Return a reader that reuses its result for the same bytes, which are its first argument, and the same options.
 
     Callers share the result, so they must not change it or pass it on to a user. Errors are not remembered.
@@ -182,7 +181,7 @@ def read_once(read: _Read) -> _Read:
             slot.append(read(data, *arguments, **options))
         return slot[0]
 
-    return cast("_Read", remembering)
+    return cast("Read", remembering)
 
 
 @lru_cache(maxsize=MOST_KEPT)

@@ -83,7 +83,7 @@ def engine_of(root: Path, id: str) -> str:
     """The engine version of the results in a folder."""
     try:
         return Folder(root / id).engine
-    except (OSError, ScenarioError):  # reading the results will report the error
+    except OSError, ScenarioError:  # reading the results will report the error
         return "unknown"
 
 
@@ -91,7 +91,7 @@ def format_warning_of(root: Path, id: str) -> str | None:
     """Return why the results in a folder cannot be compared with new results, or None if they can."""
     try:
         return Folder(root / id).format_warning()
-    except (OSError, ScenarioError):  # reading the results will report the error
+    except OSError, ScenarioError:  # reading the results will report the error
         return None
 
 
@@ -149,13 +149,13 @@ def _entry_of(path: Path) -> Entry | None:
         if folder.sweep_id() != document_id(path.name):
             return None
         sweep, created_at = folder.sweep(), (path / "sweep.json").stat().st_mtime
-    except (OSError, ValueError, ScenarioError):
+    except OSError, ValueError, ScenarioError:
         return None
     # Begin with the entry of a finished sweep, and correct it below if the folder shows otherwise.
     entry = Entry(path.name, sweep.name, "done", created_at, created_at, sweep.runs, sweep.points, sweep.runs)
     try:
         summary = folder.read_summary() or {}
-    except (OSError, DamagedFile):
+    except OSError, DamagedFile:
         entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
         return entry
     with suppress(OSError, ScenarioError):  # reading the results will report the error

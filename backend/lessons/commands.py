@@ -41,5 +41,5 @@ def _value(field: str, value: str) -> Any:
         return value
     try:
         return json.loads(value)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return value

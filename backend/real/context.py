@@ -6,11 +6,9 @@ import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Callable
 from random import Random, SystemRandom
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 log = logging.getLogger("ringcast.node")
-K = TypeVar("K")
-V = TypeVar("V")
 
 REPEAT_WARNING_S = 600.0
 MOST_WARNINGS = 32
@@ -79,7 +77,7 @@ def _is_harmless(c: str) -> bool:
     return c.isprintable() or c in "\u200c\u200d" or unicodedata.category(c) == "Zs"
 
 
-def put_bounded(table: dict[K, V], key: K, value: V, most: int) -> None:
+def put_bounded[K, V](table: dict[K, V], key: K, value: V, most: int) -> None:
     """Store the value as the newest entry, and remove the oldest entry if the table then has more than `most`."""
     table.pop(key, None)
     table[key] = value
@@ -87,7 +85,7 @@ def put_bounded(table: dict[K, V], key: K, value: V, most: int) -> None:
         del table[next(iter(table))]
 
 
-class ByteTable(Generic[K, V]):
+class ByteTable[K, V]:
     """A dictionary that removes its oldest entries when their sizes exceed a number of bytes."""
 
     def __init__(self, most_bytes: int) -> None:

@@ -299,7 +299,7 @@ class Link:
             text = f"frames from {shown(address)} are not authentic; does that node have another key?"
             self._context.warn("not authentic", text)
             return None
-        except (DecodeError, RecursionError):
+        except DecodeError, RecursionError:
             return "malformed"
         # The frame has this node's id: it is our own frame, or comes from a node with the same name.
         if sender == self._v:
@@ -389,7 +389,7 @@ class Link:
         stranger.nonce = self._context.random.getrandbits(63)  # a reply counts only once
         try:
             name, settings = _decode_introduction(items[0])
-        except (DecodeError, IndexError, UnicodeError):
+        except DecodeError, IndexError, UnicodeError:
             return "malformed"
         name = printable(name)
         if settings != self._settings:

@@ -87,7 +87,7 @@ class Process:
         try:
             if self._connection.poll(ANSWER_S):
                 return Report(*marshal.loads(self._connection.recv_bytes()))
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             problem = f"its process has ended unexpectedly, with code {self.popen.wait()}"
         raise ScenarioError(
             "node", self._name, "rules that return, and enough memory for all processes", problem

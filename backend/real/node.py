@@ -209,7 +209,7 @@ class Node:
         """
         try:
             data = payload.encode() if isinstance(payload, str) else bytes(memoryview(payload))
-        except (TypeError, UnicodeError):
+        except TypeError, UnicodeError:
             allowed = "bytes or text; convert a number with str()"
             raise ScenarioError(
                 "payload", ascii(payload)[:80], allowed, "neither bytes nor valid text"

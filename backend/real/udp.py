@@ -43,7 +43,7 @@ def _resolve(text: str, option: str, family: int = socket.AF_UNSPEC, port: int =
     """Return the address family and socket address for `text`, preferring IPv4. `option` names it in a ScenarioError."""
     try:
         candidates = socket.getaddrinfo(*split_address(text, option, port), family, socket.SOCK_DGRAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         # The messages mention the IP version only if a `family` is required.
         allowed = "a known host" + ", with the same IP version as the listening address" * bool(family)
         raise ScenarioError(
@@ -94,7 +94,7 @@ class Endpoint:
             raise ScenarioError("interface", interface, allowed, "multicast needs no addresses")
         try:
             self._index = socket.if_nametoindex(interface)
-        except (OSError, ValueError, TypeError):
+        except OSError, ValueError, TypeError:
             allowed = ", ".join(name for _, name in socket.if_nameindex())
             raise ScenarioError("interface", interface, allowed, "no such interface") from None
         _, port = split_address(listen or str(PORT), "listen")

@@ -54,7 +54,7 @@ def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
     try:
         certificate = x509.load_pem_x509_certificate(file.read_bytes())
         covered = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except (FileNotFoundError, ValueError, x509.ExtensionNotFound):
+    except FileNotFoundError, ValueError, x509.ExtensionNotFound:
         return False
     return set(names) <= set(covered) and datetime.now(UTC) + MARGIN < certificate.not_valid_after_utc
 

@@ -148,7 +148,7 @@ def listening(host: str, port: int) -> socket.socket:
             host, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE
         )[0]
         sock = socket.socket(family, kind)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise ScenarioError("--host", host, "the name or address of this machine", "not known") from None
     try:
         if sys.platform != "win32":  # there it would let two servers have one port

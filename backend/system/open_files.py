@@ -20,6 +20,6 @@ def allow_many_files() -> int:
             try:
                 resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
                 break
-            except (ValueError, OSError):  # macOS names no hard limit, but has one
+            except ValueError, OSError:  # macOS names no hard limit, but has one
                 limit = max(soft, limit // 2)
     return limit

@@ -3,7 +3,6 @@
 from collections.abc import Generator, Iterator
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TypeVar
 
 from engine.check import budget
 from engine.check.case import Case
@@ -16,9 +15,6 @@ from engine.check.stale_routes import StaleRoutes
 from engine.check.stated_limits import channel_names
 from engine.check.targeted import FEWEST
 from engine.check.task import Task
-
-P = TypeVar("P")
-T = TypeVar("T")
 
 
 @dataclass
@@ -35,7 +31,7 @@ class Grading:
     cost: budget.Cost | None = None
     overfull: Counterexample | None = None
 
-    def at_limits(self, progress: P, counting: P) -> Generator[P, None, Counterexample | None]:
+    def at_limits[P](self, progress: P, counting: P) -> Generator[P, None, Counterexample | None]:
         """Simulate the exercise's scenario and cases at its limits of size, delay and memory; return any counterexample.
 
         `counting` is yielded instead of `progress` before the long runs in which the memory of a class is counted.
@@ -98,7 +94,7 @@ class Grading:
             entries, watch = min(most, max(2 * entries, watch.peak)), MemoryWatch(most)
             yield overflow(entries), watch
 
-    def stale_route(self, progress: P) -> Generator[P, None, Counterexample | None]:
+    def stale_route[P](self, progress: P) -> Generator[P, None, Counterexample | None]:
         """Search for a route that remains after its subscriber has left, and return the counterexample, if any."""
         spec, nodes = self.checker.spec, self.task.limits.line or NODES
         times = spec.promised.settle_s, spec.promised.deliver_s
@@ -106,7 +102,7 @@ class Grading:
         test = StaleRoutes(self.checker.protocol, self.example.seed, *times, channels, nodes)
         return _first(test.search(), progress)
 
-    def lasting_routes(self, progress: P) -> Generator[P, None, str | None]:
+    def lasting_routes[P](self, progress: P) -> Generator[P, None, str | None]:
         """Block the renewals of routes, and return an error message if the routes do not expire."""
         spec = self.checker.spec
         times = spec.promised.settle_s, spec.promised.deliver_s
@@ -114,7 +110,7 @@ class Grading:
         return _first(lasting_routes(self.example, self.checker.protocol, *times, channels), progress)
 
 
-def _first(results: Iterator[T | None], progress: P) -> Generator[P, None, T | None]:
+def _first[T, P](results: Iterator[T | None], progress: P) -> Generator[P, None, T | None]:
     """Return the first result that is not empty, and yield `progress` for each empty result before it."""
     for result in results:
         if result:

@@ -64,7 +64,7 @@ class Worker:
         )
 
 
-Results: TypeAlias = Generator[Result | None, None, None]
+Results: TypeAlias = Generator[Result | None]
 """The results in the order of the jobs. None is a pause in which the next result is not ready yet."""
 Runner: TypeAlias = Callable[[Worker, Sequence[Job]], Results]
 

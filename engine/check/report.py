@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
 from dataclasses import asdict
 from hashlib import sha256
-from typing import Literal, TypeVar
+from typing import Literal
 
 from pydantic import BaseModel, Field
 
@@ -23,8 +23,6 @@ from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import TITLES, Promise
 
-S = TypeVar("S")
-R = TypeVar("R")
 Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 Stage = Literal["cases", "search", "budget", "memory", "shrinking"]
 LONGEST_TO_SHRINK = 1_000
@@ -240,7 +238,7 @@ def _refused(checker: Checker, task: Task, objection: str, text: str) -> CheckRe
 
 def _note_failure(
     report: CheckReport, checker: Checker, tally: _Tally, found: Counterexample
-) -> Generator[CheckProgress, None, None]:
+) -> Generator[CheckProgress]:
     """Shrink a counterexample, and write it into the report together with the promise that it breaks.
 
     The other goals stay unchecked, because code that does not deliver meets them easily.
@@ -273,9 +271,7 @@ def _note_failure(
         report.goals[0].fails(sentence, report.failure)
 
 
-def _grade(
-    report: CheckReport, grading: Grading, progress: CheckProgress
-) -> Generator[CheckProgress, None, None]:
+def _grade(report: CheckReport, grading: Grading, progress: CheckProgress) -> Generator[CheckProgress]:
     """Write the results of the budget, memory and lease goals into the report of an exercise's answer that delivers.
 
     The lease tests are run here, and yield `progress` between their steps. In the report's outcome, a failure takes
@@ -392,7 +388,7 @@ def unchecked(
     )
 
 
-def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = lambda step: None) -> R:
+def finished[S, R](steps: Generator[S, None, R], on_progress: Callable[[S], None] = lambda step: None) -> R:
     """Run a check or one of its jobs to the end, pass each step to `on_progress`, and return the result."""
     with closing(steps):  # ends the worker processes if `on_progress` is interrupted
         while True:

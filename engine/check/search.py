@@ -272,7 +272,7 @@ class Checker:
                     failure = self._glance(case, found.failure.end_s + AFTERMATH_S)
                 else:
                     failure, _ = self.examine(case, found.failure.kind)
-            except (InvalidCase, ScenarioError):
+            except InvalidCase, ScenarioError:
                 return False
             if failure is None or failure.kind is not found.failure.kind:
                 return False

@@ -6,7 +6,7 @@ Loss bursts may overlap with each other and with the loss that was set. The high
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Literal, TypeVar
+from typing import Literal
 
 from pydantic import Field, model_validator
 
@@ -113,10 +113,7 @@ class LossBurstOver(Command):
         simulation.end_burst(self.burst)
 
 
-Losing = TypeVar("Losing", SetLoss, LossBurst)
-
-
-def _with_link(command: Losing) -> Losing:
+def _with_link[Losing: (SetLoss, LossBurst)](command: Losing) -> Losing:
     """Return the command after checking that it does not have `oneway` without a `link`."""
     if command.oneway and command.link is None:
         raise invalid("oneway without a link", "a link, from its first node to its second; or no oneway")

@@ -4,18 +4,16 @@
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, Protocol, TypeAlias, TypeVar
+from typing import Any, NamedTuple, Protocol, TypeAlias
 
 from engine.core.declare import Env, ProtocolSpec
 from engine.core.rng import Stream
 
 Pair: TypeAlias = tuple[int, int]
 """A link, or one direction of it: from the first node to the second."""
-T = TypeVar("T")
-"""A node: its id or its index."""
 
 
-def directions(link: tuple[T, T], oneway: bool) -> set[tuple[T, T]]:
+def directions[Node](link: tuple[Node, Node], oneway: bool) -> set[tuple[Node, Node]]:
     """Return both directions of a link as (sender, receiver), or only the given direction if `oneway`."""
     a, b = link
     return {(a, b)} if oneway else {(a, b), (b, a)}

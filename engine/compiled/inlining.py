@@ -50,7 +50,7 @@ def _find_originals() -> dict[str, Any]:
     try:
         resolve_name(_LOCK)
         return {method: resolve_name(f"{owner}.{method}") for method, owner in _REPLACED.items()}
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return {}
 
 

@@ -108,7 +108,7 @@ def _violations_in(f: FunctionType) -> list[str]:
     """Return a message with file and line for each construct in this function that cannot be compiled."""
     try:
         nodes, first = _suspects(f, f.__code__)
-    except (OSError, TypeError):
+    except OSError, TypeError:
         return [f"{f.__qualname__}: no source to be read"]
     name = Path(f.__code__.co_filename).name
     return [f"{name}:{first + line - 1}: {problem}" for line, problem in _violations(nodes, f)]

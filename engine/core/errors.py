@@ -8,7 +8,7 @@ def shown(value: object, limit: int = 80) -> str:
     """Format a value for an error message: as JSON where possible, and cut to `limit` characters."""
     try:
         text = json.dumps(value, ensure_ascii=False)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         text = repr(value)
     text = text if len(text) <= limit else text[: limit - 1] + "…"
     return text.encode("utf-8", "backslashreplace").decode()  # half a character cannot be sent

@@ -172,5 +172,5 @@ def _parsed(text: str) -> object:
     """Return the data of a JSON document, perhaps below a comment, or None. A name in it may contain any mark."""
     try:
         return json.loads(_COMMENTS.sub("", text))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None

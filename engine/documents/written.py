@@ -1,10 +1,8 @@
 """Tells the values that an author has written from those that Ringcast has chosen."""
 
-from typing import Any, TypeVar
+from typing import Any
 
 from engine.documents.field_types import Part
-
-AnyPart = TypeVar("AnyPart", bound=Part)
 
 
 def written(part: Part, name: str) -> Any:
@@ -12,7 +10,7 @@ def written(part: Part, name: str) -> Any:
     return getattr(part, name) if name in part.model_fields_set else None
 
 
-def with_automatic(part: AnyPart, **values: Any) -> AnyPart:
+def with_automatic[AnyPart: Part](part: AnyPart, **values: Any) -> AnyPart:
     """Return a copy of a document's part with these values, in which the same fields count as written as before."""
     copy = part.model_copy(update=values)
     copy.model_fields_set.difference_update(name for name in values if written(part, name) is None)

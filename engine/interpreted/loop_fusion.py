@@ -51,7 +51,7 @@ def fuse(handler: Callable[..., None], code: object = None) -> Fused | None:
     """
     try:
         return getattr(handler, "fused", None) or _fused(handler)  # `engine.plain` brings its own
-    except (_Unfit, OSError, SyntaxError):  # OSError: there is no source
+    except _Unfit, OSError, SyntaxError:  # OSError: there is no source
         return None
 
 

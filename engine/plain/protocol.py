@@ -9,7 +9,7 @@ from datetime import timedelta
 from functools import partial
 from math import inf
 from operator import attrgetter
-from typing import Any, NamedTuple, NoReturn, TypeVar
+from typing import Any, NamedTuple, NoReturn
 
 from engine.core.author_code.numbers import in_seconds, python_number
 from engine.core.contents import Given
@@ -22,11 +22,10 @@ from engine.plain.values import NodeId, Publication, node_id
 
 HOOKS = ("start", "publish", "subscribe", "unsubscribe", "neighbour_up", "neighbour_down", "corrupt")
 SHORTEST_PERIOD_S = 1e-4
-Method = TypeVar("Method", bound=Callable[..., Any])
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
 
 
-def message(method: Method) -> Method:
+def message[Method: Callable[..., Any]](method: Method) -> Method:
     """Declare a method as the handler of a message. Its arguments are `self`, the `sender`, and the values sent.
 
     Arguments may be keyword-only, and dataclasses may be generic. NumPy's scalars arrive as Python's, and its integers as

@@ -80,7 +80,7 @@ class Saver:
         """Whether this attribute of the node can be pickled, apart from its references to the node itself."""
         try:
             self._pickled(value, without=node)
-        except (pickle.PicklingError, TypeError, AttributeError, RecursionError):
+        except pickle.PicklingError, TypeError, AttributeError, RecursionError:
             return False
         return True
 

@@ -309,7 +309,7 @@ def _takes(rule: Any, arguments: str, layer: Layer) -> Iterator[Mistake]:
     """Yield an error if the rule cannot be called with these comma-separated arguments."""
     try:
         inspect.signature(rule).bind(*arguments.split(", "))
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         name = getattr(rule, "__name__", repr(rule))
         location = rule if hasattr(rule, "__code__") else layer.name
         yield Mistake(

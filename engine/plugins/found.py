@@ -54,7 +54,7 @@ def inherited(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
     if name := os.environ.get(VARIABLE):
         try:
             sources = json.loads(zlib.decompress(Path(name).read_bytes()))
-        except (OSError, zlib.error):
+        except OSError, zlib.error:
             problem = f"the plug-ins are left out, because their temporary copy {name} is missing or damaged"
             warnings.warn(f"{problem}. Start Ringcast again", stacklevel=1)
             return

@@ -29,7 +29,7 @@ def source_of(f: FunctionType) -> _Source:
     if f not in _known or _known[f].code is not f.__code__:
         try:
             definition = inspect.getsource(f.__code__)
-        except (OSError, SyntaxError):  # typed at a prompt that keeps no source, or the file was edited
+        except OSError, SyntaxError:  # typed at a prompt that keeps no source, or the file was edited
             definition = ""
         remember(f, definition)
         if not _compiles_to(_known[f].file, f):
@@ -65,5 +65,5 @@ def _codes(text: str) -> frozenset[CodeType]:
     """Compile a module, and return all its code objects. They compare by their content and their lines."""
     try:
         return frozenset(nested_codes(compile(text, "<module>", "exec", dont_inherit=True)))
-    except (SyntaxError, ValueError):
+    except SyntaxError, ValueError:
         return frozenset()

@@ -5,18 +5,17 @@ handled. The numbers that a rule uses up therefore name its consequences. This n
 """
 
 from collections.abc import Callable
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from engine.core.declare import NONE
 from engine.run.run import Run
 
 MOST_CONSEQUENCES = 20_000
-Cause = TypeVar("Cause")
 Observer = Callable[[int, int, int, Any, Callable[[], range]], None]
 """Gets the kind, receiver, sender and message, and must call the rule, which returns the numbers of its consequences."""
 
 
-class RuleWatch(Generic[Cause]):
+class RuleWatch[Cause]:
     """The base of an observer. `causes` maps the sequence numbers of consequences to the event that is followed."""
 
     def __init__(self, run: Run) -> None:

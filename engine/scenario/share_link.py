@@ -211,7 +211,7 @@ def _body(fragment: str) -> bytes:
         )
     try:
         data = base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4))
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise _damaged(fragment) from None
     # The last base64 character may have unused bits. Only the form that `encode` writes is accepted.
     reencoded = base64.urlsafe_b64encode(data).rstrip(b"=").decode()

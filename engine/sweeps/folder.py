@@ -236,7 +236,7 @@ class Folder:
         """The content of a JSON file. None if it is missing or unreadable."""
         try:
             return json.loads(self.read(name))
-        except (OSError, ValueError, RecursionError):
+        except OSError, ValueError, RecursionError:
             return None
 
     @property
@@ -310,7 +310,7 @@ class Folder:
             plan = Plan(**values)
         except FileNotFoundError:
             return None
-        except (TypeError, ValueError, RecursionError):
+        except TypeError, ValueError, RecursionError:
             raise DamagedFile(str(self), "plan.json") from None
         has_positive_integers = all(type(value) is int and value > 0 for value in values.values())
         if not has_positive_integers or plan.regions > plan.runs or runs not in (None, plan.runs):
@@ -355,7 +355,7 @@ class Folder:
             raise DamagedFile(str(self), name, "it belongs to another sweep")
         try:
             yield
-        except (ScenarioError, MemoryError):
+        except ScenarioError, MemoryError:
             raise
         except Exception as error:  # pyarrow raises many kinds of error for damaged files
             raise DamagedFile(str(self), name, "it is not readable as Parquet") from error
@@ -402,7 +402,7 @@ class Folder:
             summary = json.loads(self.read_summary_file("summary.json"))
         except FileNotFoundError:
             return None
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             summary = None
         # Invalid JSON and JSON of the wrong structure both count as damage.
         match summary:

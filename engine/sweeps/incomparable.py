@@ -139,7 +139,7 @@ class _Rivals:
                 _has_far_messages(document["protocol"]),
                 self._powers_dbm(point, document, radio),
             )
-        except (ScenarioError, AttributeError, KeyError, OverflowError, TypeError):
+        except ScenarioError, AttributeError, KeyError, OverflowError, TypeError:
             return None
 
     def _radio(self, point: int, document: Mapping[str, Any]) -> Radio:

@@ -68,7 +68,7 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
         deadline = max(started_at + max_s, set_up_at + max_s / 2)
         while not run.advance(duration_s, EVENTS_PER_SLICE) and clock() < deadline:
             pass
-    except (ScenarioError, ProtocolBug, OutsideSubset):
+    except ScenarioError, ProtocolBug, OutsideSubset:
         return Sample(method, None)
     if run.now <= 0.0:
         return Sample(method, None)

@@ -42,7 +42,7 @@ def parse(data: bytes, sweep: Sweep) -> dict[str, dict[str, Any]]:
     """
     try:
         entries = json.loads(data)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     if not isinstance(entries, list):
         return {}

@@ -25,7 +25,7 @@ def interval(values: Sequence[float]) -> dict[str, Any]:
 def _sum(values: Sequence[float]) -> float:
     try:
         return fsum(values)
-    except (OverflowError, ValueError):  # a protocol's own metrics can be huge or infinite
+    except OverflowError, ValueError:  # a protocol's own metrics can be huge or infinite
         return sum(values)
 
 

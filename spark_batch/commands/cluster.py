@@ -96,7 +96,7 @@ class Cluster:
             state = json.loads(file.read_bytes())
         except FileNotFoundError:
             return {}
-        except (OSError, ValueError):
+        except OSError, ValueError:
             state = None
         if not isinstance(state, dict) or state.keys() != {"master", "processes"}:
             raise ScenarioError(

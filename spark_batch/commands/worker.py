@@ -64,7 +64,7 @@ class Worker:
                 action, job_name = command["do"], str(command.get("job", ""))
                 out = str(command["out"]) if action == "run" else ""
                 document = json.dumps(command["sweep"]) if action == "warm" else ""
-            except (ValueError, LookupError, TypeError):
+            except ValueError, LookupError, TypeError:
                 _log(f"not understood: {line[:200]}")
                 continue
             if action == "stop":

@@ -58,7 +58,7 @@ def _decode(data: bytes, growth: Growth) -> pa.Table | None:
         table = pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
         table.validate(full=True)
         return renumbered(table.cast(arrow_schema(growth.earlier)), growth)
-    except (OSError, ValueError, IndexError, pa.ArrowException):
+    except OSError, ValueError, IndexError, pa.ArrowException:
         return None
 
 

@@ -84,7 +84,7 @@ def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:
         summary, points = folder.read_summary() or {}, set[int]()
         for name in folder.summary_parts():
             points.update(decode(folder, name, folder.read_summary_file(name))["point"].to_pylist())
-    except (DamagedFile, KeyError):
+    except DamagedFile, KeyError:
         return False
     # A sweep without metrics has no statistics for any point.
     return summary.get("runs_done") == sweep.runs and len(points) == (sweep.points if sweep.metrics else 0)

@@ -87,5 +87,5 @@ def count_failed(data: bytes) -> int | None:
         return None
     try:
         return int(pq.read_metadata(pa.BufferReader(data)).metadata[FAILED])
-    except (OSError, KeyError, TypeError, ValueError):
+    except OSError, KeyError, TypeError, ValueError:
         return None

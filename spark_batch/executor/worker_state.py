@@ -107,7 +107,7 @@ def load_by_run(
             play_routes(scenario)
         else:
             Run(scenario, trace="none", engine="compiled", compiling=before_compiling, drawn=False)
-    except (ScenarioError, OutsideSubset):  # the run is interpreted, or its row will have the error
+    except ScenarioError, OutsideSubset:  # the run is interpreted, or its row will have the error
         return False
     _loaded.add(name)
     return True

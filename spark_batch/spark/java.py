@@ -126,7 +126,7 @@ def _version(java: Path) -> int:
     """Return the major version of a Java executable, or 0 if it does not run."""
     try:
         process = subprocess.run([java, "-version"], capture_output=True, text=True, check=True, timeout=30)
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return 0
     match = re.search(r'version "(\d+)', process.stdout + process.stderr)
     return int(match[1]) if match else 0

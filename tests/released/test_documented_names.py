@@ -103,7 +103,7 @@ OF_SUBCLASSES = {f"ringcast.Protocol.{name}" for name in (*SETTINGS, "corrupt")}
 def exists(name):
     try:
         resolve_name(name)
-    except (AttributeError, ImportError):
+    except AttributeError, ImportError:
         return False
     return True
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from functools import lru_cache
 from os.path import normpath
 from pathlib import Path as FilePath
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
@@ -27,8 +27,6 @@ from backend.system.work import OverLimit
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared
-
-T = TypeVar("T")
 
 router = Router(include_in_schema=False)
 READ = ["GET", "HEAD"]
@@ -129,7 +127,7 @@ async def preview_picture(
     return Response(png, media_type="image/png", headers=headers)
 
 
-async def _of_link(server: State, hash: str, make: Callable[[Shared], T]) -> T | None:
+async def _of_link[T](server: State, hash: str, make: Callable[[Shared], T]) -> T | None:
     """Return what `make` gives for a short link's run, or None if the link is unknown, unreadable or too expensive."""
     if (fragment := await asyncio.to_thread(server.store.open_link, hash)) is None:
         return None
@@ -139,7 +137,7 @@ async def _of_link(server: State, hash: str, make: Callable[[Shared], T]) -> T |
         return None
 
 
-def _of_fragment(fragment: str, make: Callable[[Shared], T]) -> T | None:
+def _of_fragment[T](fragment: str, make: Callable[[Shared], T]) -> T | None:
     try:
         return make(share_link.decode(fragment))
     except ScenarioError:
@@ -295,7 +293,7 @@ async def _file(
         exists = (
             target.is_relative_to(folder) and target.resolve().is_relative_to(folder) and target.is_file()
         )
-    except (OSError, ValueError):
+    except OSError, ValueError:
         exists = False
     if not exists:
         allowed = f"the web UI at {settings.public_path('/')}, the API at {settings.public_path('/api')}"

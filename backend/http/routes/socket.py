@@ -114,7 +114,7 @@ def _field(text: str, name: str) -> object:
     """Return a field of a JSON message without validating the message, or None if the field cannot be read."""
     try:
         message = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return message.get(name) if isinstance(message, dict) else None
 

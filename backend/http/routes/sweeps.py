@@ -357,7 +357,7 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
                 task.cancel()
             await asyncio.gather(receiving, sending, return_exceptions=True)
     # The viewer has disconnected. Starlette raises RuntimeError for a socket that is closed already.
-    except (WebSocketDisconnect, RuntimeError):
+    except WebSocketDisconnect, RuntimeError:
         pass
 
 

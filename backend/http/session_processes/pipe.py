@@ -56,7 +56,7 @@ class Pipe:
                 size = int.from_bytes(await self._reader.readexactly(SIZE), "big")
                 for message in marshal.loads(await self._reader.readexactly(size)):
                     yield message
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             return
 
     def abort(self) -> None:

@@ -310,7 +310,7 @@ class PlayerProcess:
                 if kind in ("ended", "close", "gone"):
                     return
         # The viewer has stopped reading, or uvicorn has closed the socket because the viewer sent too much.
-        except (TimeoutError, RuntimeError):
+        except TimeoutError, RuntimeError:
             pass
         finally:
             del self.sockets[id]

@@ -11,7 +11,6 @@ import time
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
-from typing import Generic, TypeVar
 from weakref import WeakKeyDictionary, WeakValueDictionary
 
 from backend.errors import Refusal
@@ -23,8 +22,6 @@ from backend.storage.store import Store
 
 log = logging.getLogger("ringcast")
 
-Live = TypeVar("Live")
-"""The object by which a host represents a session in memory."""
 
 JANITOR_S = 1.0
 PRUNE_S = 3_600.0
@@ -32,8 +29,11 @@ RETURN_S = 10.0
 """For this long, an unwatched session is not parked if its holder could take the slot back: a browser may be connecting."""
 
 
-class SessionHost(ABC, Generic[Live]):
-    """Decides when a session is loaded from disk (woken), moved to disk (parked) or ended. Subclasses implement how."""
+class SessionHost[Live](ABC):
+    """Decides when a session is loaded from disk (woken), moved to disk (parked) or ended. Subclasses implement how.
+
+    `Live` is the object by which a host represents a session in memory.
+    """
 
     def __init__(self, settings: Settings, store: Store, clock: Callable[[], float] = time.monotonic) -> None:
         self.clock = clock

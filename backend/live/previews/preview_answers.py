@@ -138,7 +138,7 @@ class Moment:
         run, key = track.run, cls.key_of(track)
         try:
             snapshot = run.kept()
-        except (ProtocolBug, PluginError):  # a node's object may hold anything
+        except ProtocolBug, PluginError:  # a node's object may hold anything
             raise Withheld("unsaved") from None
         # A command in the past starts a branch without the later commands, and so does its preview.
         scenario = scenario_so_far(run, track.shared.first_command)

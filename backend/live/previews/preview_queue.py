@@ -14,7 +14,6 @@ from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass
 from functools import cached_property, partial
 from io import StringIO
-from typing import TypeVar
 from weakref import WeakKeyDictionary
 
 from backend.live.playback.clock import cpu_time
@@ -39,7 +38,6 @@ from engine.run.interactive.preview import Document, Trial, failure, publish_com
 from engine.scenario.scenario import load_event
 
 log = logging.getLogger("ringcast")
-T = TypeVar("T")
 
 WATCHER_SHARE, AUDIENCE_SHARE = 0.05, 0.15
 """The shares of a processor that the previews of one watcher, and of all watchers of a session, may use on average."""
@@ -70,7 +68,7 @@ class _Request:
         """What the request asks about its track. Requests with the same question differ only in their moment."""
         return self.message.model_dump_json(exclude={"ref", "holds"})
 
-    def charge(self, work: Callable[[], T]) -> T:
+    def charge[T](self, work: Callable[[], T]) -> T:
         """Call `work` in any thread, and add its CPU time to the cost."""
         start = cpu_time()
         try:
@@ -153,7 +151,7 @@ class Previews:
             self._check(request)  # a question may have been asked meanwhile
         except Withheld as withheld:
             return withheld.answer(request.track.run.now)
-        except (_Replaced, Stopped, MemoryError):
+        except _Replaced, Stopped, MemoryError:
             raise
         except Exception:  # the run itself is unharmed, and so are the other requests
             log.exception("error in a preview of %s", self._session.name)

@@ -46,7 +46,7 @@ class VerdictQuestion:
         if self.answer is None:
             try:
                 result = None if self.scenario is None else verdict(self.scenario, check_time)
-            except (GivenUp, ScenarioError):
+            except GivenUp, ScenarioError:
                 result = None
             if result is not None:
                 self.answer = {

@@ -166,7 +166,7 @@ class Viewer:
             async with asyncio.timeout(min(self.stuck_s, 2.0)):
                 await self.connection.send_text(self._bye.model_dump_json())
                 await self.connection.close(self._bye.code, close_reason(self._bye.message))
-        except (TimeoutError, RuntimeError, OSError, WebSocketDisconnect):
+        except TimeoutError, RuntimeError, OSError, WebSocketDisconnect:
             pass  # gone, or not reading: the connection is closed by whoever runs this
         finally:
             self.gone = True

@@ -187,7 +187,7 @@ def _lease(path: Path) -> tuple[str, float]:
         return holder, float(end)
     except FileNotFoundError:
         return "", 0.0
-    except (OSError, ValueError):  # its process died while it was writing
+    except OSError, ValueError:  # its process died while it was writing
         return "nobody", 0.0
 
 

@@ -55,6 +55,6 @@ class Assembler:
             data = b"".join(parts[k] for k in sorted(parts))
         try:
             return decode_whole(data)
-        except (DecodeError, UnicodeError, RecursionError):
+        except DecodeError, UnicodeError, RecursionError:
             self._counters["malformed"] += 1
             return None

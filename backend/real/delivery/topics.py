@@ -239,7 +239,7 @@ class Topics:
             return
         try:
             record = decode_record(payload)
-        except (DecodeError, UnicodeError, RecursionError):
+        except DecodeError, UnicodeError, RecursionError:
             self._context.counters["malformed"] += 1
             return
         # A `Plain` record is a part of a message with QoS 0. All other records belong to the reliable streams (QoS 1).

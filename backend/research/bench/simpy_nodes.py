@@ -71,12 +71,12 @@ def idiomatic(peers: Sequence[Sequence[int]]) -> SimpyNodes:
     env = nodes.env
     inbox = [simpy.Store(env) for _ in range(nodes.n)]
 
-    def travel(w: int, message: tuple[int, int, int]) -> Generator[Any, Any, None]:
+    def travel(w: int, message: tuple[int, int, int]) -> Generator[Any, Any]:
         """Put the message into node w's inbox after the link's delay."""
         yield env.timeout(DELAY_S)
         inbox[w].put(message)
 
-    def send(v: int) -> Generator[Any, Any, None]:
+    def send(v: int) -> Generator[Any, Any]:
         """Run node v's SimPy process that sends a beacon to every neighbour about once a second."""
         yield env.timeout(nodes.random())
         while True:
@@ -86,7 +86,7 @@ def idiomatic(peers: Sequence[Sequence[int]]) -> SimpyNodes:
                 env.process(travel(w, (i, dist, parent)))
             yield env.timeout(0.9 + 0.2 * nodes.random())
 
-    def receive(v: int) -> Generator[Any, Any, None]:
+    def receive(v: int) -> Generator[Any, Any]:
         """Run node v's SimPy process that handles the beacons in its inbox."""
         while True:
             i, dist, parent = yield inbox[v].get()

@@ -13,7 +13,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar, TypeVarTuple
+from typing import Any
 
 from backend.live.control import dispatch
 from backend.live.running.session import Session
@@ -36,8 +36,6 @@ NETWORKS: dict[str, dict[str, Any]] = {
         "radio": {"kind": "log-distance", "mac": "simple"},
     },
 }
-T = TypeVar("T")
-_Args = TypeVarTuple("_Args")
 PLAY_S, SPEED = 0.3, 4.0
 """Seconds after each command, and how fast virtual time passes: enough for a snapshot, frames, and every timer."""
 
@@ -99,7 +97,9 @@ class _SkippingLoop(asyncio.SelectorEventLoop):
     def time(self) -> float:
         return self._skipping.time()
 
-    def run_in_executor(self, executor: Any, func: Callable[[*_Args], T], *args: *_Args) -> asyncio.Future[T]:
+    def run_in_executor[T, *Args](
+        self, executor: Any, func: Callable[[*Args], T], *args: *Args
+    ) -> asyncio.Future[T]:
         def finished(_: object) -> None:
             self._skipping._workers -= 1
 
@@ -175,7 +175,7 @@ def longest_steps(document: dict[str, Any]) -> dict[str, float]:
     return without_waiting(lambda clock: _play(document, clock))
 
 
-def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]]) -> T:
+def without_waiting[T](work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]]) -> T:
     """Run the coroutine `work(clock)` in an event loop that skips idle time, and return its result."""
     with asyncio.Runner(loop_factory=_SkippingLoop) as runner:
         return runner.run(work(runner.get_loop().time))

@@ -11,7 +11,7 @@ import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Any, TypeVar
+from typing import Any
 
 from backend.research.line_process import LineProcess
 from backend.system.platforms import spark_problem
@@ -20,7 +20,6 @@ from engine.run.batch import columns, run_batch
 
 CALLS_PER_REQUEST = 2_000
 """Calls that Spark gets at a time. Progress is reported between requests."""
-T = TypeVar("T")
 
 _spark_process: ContextVar[LineProcess | None] = ContextVar("spark_process", default=None)
 
@@ -48,7 +47,7 @@ def on_spark(master: str) -> Iterator[None]:
             _spark_process.reset(token)
 
 
-def map_calls(
+def map_calls[T](
     function: Callable[..., T],
     arguments: Sequence[Mapping[str, Any]],
     on_progress: Callable[[int], None] = _ignore_progress,

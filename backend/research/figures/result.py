@@ -8,7 +8,7 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
 from backend.research.plots import save
 from engine import ENGINE_VERSION
@@ -25,8 +25,6 @@ UNDETERMINED = "undetermined"
 """The verdict on a claim whose truth depends on a setting that the paper leaves open, or that the runs do not decide."""
 OPEN = "The cause is open."
 """The cause of a difference that no run or calculation explains."""
-
-_Rival = TypeVar("_Rival")
 
 
 @dataclass(frozen=True)
@@ -59,7 +57,7 @@ def cell(
     return Cell(series, axes, metric, found["n"], found["mean"], sd, quantiles)
 
 
-def standings_by_delivery(delivered: Mapping[_Rival, float]) -> dict[_Rival, Standing]:
+def standings_by_delivery[Rival](delivered: Mapping[Rival, float]) -> dict[Rival, Standing]:
     """Return the standing of each rival from its reach in per cent, or its mean delivery ratio if no reach is stored.
 
     A figure's rivals run on the same networks, so the ratio differs from the reach by about the same small amount for

@@ -11,7 +11,7 @@ makes sure that the rules really use no other node's variables.
 
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from engine.check.case import Case, Event
 from engine.check.exhaustive.bench import Bench, Subscriptions, top_timers
@@ -23,7 +23,6 @@ MOST_STATES = 200_000
 MOST_IN_FLIGHT = 60
 STATES_PER_YIELD = 200
 CHANNELS: tuple[Event, ...] = ({"channel": "x"}, {"channel": "y"})
-T = TypeVar("T", bound=Hashable)
 
 
 @dataclass(frozen=True)
@@ -73,7 +72,7 @@ class State(NamedTuple):
     firings: int = 0
 
 
-class _Numbering(Generic[T]):
+class _Numbering[T: Hashable]:
     """Gives equal values the same number."""
 
     def __init__(self) -> None:

@@ -136,7 +136,7 @@ class Referee:
             case = replace(found.case, events=tuple(events), guarded=kind in (Kind.NOT_LOCAL, Kind.RAISES))
             try:
                 failure, _ = checker.examine(case, kind)
-            except (InvalidCase, ScenarioError):
+            except InvalidCase, ScenarioError:
                 return False
             if failure is None or failure.kind is not kind:
                 return False

@@ -3,10 +3,7 @@
 from collections.abc import Callable, Set
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
+from typing import Any, Concatenate
 
 
 class RunScope:
@@ -21,7 +18,7 @@ class RunScope:
     def synchronise(self) -> None:
         """Exchange changes between the run and the author's program, whenever either takes over from the other."""
 
-    def call(self, function: Callable[P, T], /, *arguments: P.args, **keywords: P.kwargs) -> T:
+    def call[**P, T](self, function: Callable[P, T], /, *arguments: P.args, **keywords: P.kwargs) -> T:
         """Call a function that executes the protocol's code. This is the `current_scope()` of this thread meanwhile."""
         token = _current.set(self)
         try:
@@ -37,7 +34,7 @@ _current: ContextVar[Any] = ContextVar("run scope", default=NO_SCOPE)
 current_scope = _current.get
 
 
-def in_run(method: Callable[Concatenate[Any, P], T]) -> Callable[Concatenate[Any, P], T]:
+def in_run[**P, T](method: Callable[Concatenate[Any, P], T]) -> Callable[Concatenate[Any, P], T]:
     """Let a method run in the scope of the protocol `self.spec`."""
 
     @wraps(method)

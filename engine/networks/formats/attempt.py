@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from enum import IntEnum
 from functools import cached_property
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.draft import NetworkFile
@@ -59,11 +59,8 @@ class Result(Protocol):
         """How the nodes move, or None."""
 
 
-T = TypeVar("T", bound=Result)
-
-
 @dataclass
-class Attempt(Generic[T]):
+class Attempt[T: Result]:
     """A reading of one sheet, which is carried out when its result is first needed."""
 
     content: Content

@@ -69,7 +69,7 @@ def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
         with warnings.catch_warnings(action="ignore", category=UserWarning):
             book = Workbook(unpacked(data, name, max_size), name)
             sheets = _texts(book, name, max_size)
-    except (ScenarioError, MemoryError):
+    except ScenarioError, MemoryError:
         raise
     except Exception as error:  # whatever zipfile, zlib, the XML parser or openpyxl raises
         raise ScenarioError(name, type(error).__name__, WAY_OUT, "a damaged Excel workbook") from None

@@ -73,7 +73,7 @@ def _entry(container: Any, key: Any) -> Any:
         return MISSING
     try:
         return dict.get(container, key, MISSING) if base is dict else base.__getitem__(container, key)
-    except (IndexError, TypeError):
+    except IndexError, TypeError:
         return MISSING
 
 

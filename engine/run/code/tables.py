@@ -171,5 +171,5 @@ def _entry(value: Any, k: int) -> Any:
     """Return `value[k]`, or None if that fails, because a plug-in may have replaced a row with any value."""
     try:
         return value[k]
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return None

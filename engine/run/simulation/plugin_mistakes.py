@@ -2,12 +2,10 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from engine.core.errors import Interruption, OutsideSubset, ScenarioError
 from engine.plugins import blame
-
-Method = TypeVar("Method", bound=Callable[..., Any])
 
 
 def mistake_of(run: object) -> ScenarioError | None:
@@ -20,7 +18,7 @@ def has_stopped(run: object) -> bool:
     return mistake_of(run) is not None
 
 
-def blames_plugin(method: Method) -> Method:
+def blames_plugin[Method: Callable[..., Any]](method: Method) -> Method:
     """Decorate a method of `Run` so that an exception in a plug-in raises PluginError, with the exception as its cause.
 
     A rule that raised has done only some of its work, so the run cannot continue: later calls raise the same error again.
@@ -34,7 +32,7 @@ def blames_plugin(method: Method) -> Method:
             raise mistake
         try:
             return method(run, *args, **given)
-        except (ScenarioError, OutsideSubset, Interruption, MemoryError):
+        except ScenarioError, OutsideSubset, Interruption, MemoryError:
             raise
         except KeyboardInterrupt:
             remedy = "a new run, or a run that resumes from an earlier snapshot"

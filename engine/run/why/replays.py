@@ -140,7 +140,7 @@ class Replays:
         run = self._copy()
         try:
             self._copy = self.copier(run)
-        except (ProtocolBug, PluginError):  # a node's object may hold anything
+        except ProtocolBug, PluginError:  # a node's object may hold anything
             self.can_copy_nodes = False
 
         def note(index: int, command: Command) -> bool:

@@ -11,7 +11,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, islice
-from typing import TypeVar
 
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
@@ -42,7 +41,6 @@ RECENT_S = 60.0
 """A subscription is new, and a command is recent, for this long."""
 NARROWING_EVENTS = 2_000_000
 """The budget for narrowing the corrections, once a replay has succeeded."""
-T = TypeVar("T")
 
 
 class Search:
@@ -254,7 +252,7 @@ class Search:
                 return
 
 
-def needed(items: Sequence[T], works: Callable[[list[T]], bool]) -> list[T]:
+def needed[T](items: Sequence[T], works: Callable[[list[T]], bool]) -> list[T]:
     """Return a part of the items that works and from which no item can be dropped, preferring the first items.
 
     All items together must work. Source: Junker, QuickXplain, 2004.
