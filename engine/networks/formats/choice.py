@@ -15,7 +15,7 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.explicit import Explicit
-from engine.networks.formats.attempt import Attempt, Fit, Reading, T
+from engine.networks.formats.attempt import Attempt, Fit, Reading, Result
 from engine.networks.formats.format import Content, UnclearFormat
 
 MOST_READINGS = 6
@@ -67,7 +67,7 @@ class SeveralTables(ScenarioError):
         self.lines = lines
 
 
-def settled(
+def settled[T: Result](
     content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
 ) -> tuple[T, list[str]]:
     """Read the file in every plausible way, and return the result if all ways agree, with notes on skipped sheets.
@@ -89,7 +89,7 @@ def settled(
     raise _question(content, rivals, attempts, doubts)
 
 
-def _attempts(
+def _attempts[T: Result](
     content: Content, listed: Callable[[Content], list[Reading]], read: Callable[[str, Content], T]
 ) -> tuple[list[Attempt[T]], list[ScenarioError]]:
     """Return a lazy attempt to read each sheet in each possible way, and the reasons why some ways are uncertain.
@@ -107,7 +107,9 @@ def _attempts(
     return attempts, doubts
 
 
-def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
+def _rivals_on_other_sheets[T: Result](
+    rivals: list[Attempt[T]], attempts: list[Attempt[T]]
+) -> list[Attempt[T]]:
     """Return the attempts on other sheets of a workbook that the user must be asked about, despite lacking evidence.
 
     `rivals` are the plausible attempts. Another sheet matters if it may hold a larger network below unknown column
@@ -120,7 +122,7 @@ def _rivals_on_other_sheets(rivals: list[Attempt[T]], attempts: list[Attempt[T]]
     return [other for other in others if other.has_links and any(map(other.is_about, rivals))]
 
 
-def _notes_on_sheets(content: Content, best: Attempt[T], fitting: list[Attempt[T]]) -> list[str]:
+def _notes_on_sheets[T: Result](content: Content, best: Attempt[T], fitting: list[Attempt[T]]) -> list[str]:
     """Return a note on the sheets of a workbook that were not read, unless the user chose the sheet.
 
     `best` is the attempt whose result is used. The note also counts the nodes that it lacks, but that other plausible
@@ -183,7 +185,7 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
     return readings[:MOST_READINGS]
 
 
-def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
+def _gives_way[T: Result](attempt: Attempt[T], other: Attempt[T]) -> bool:
     """Return whether `attempt` can be ignored, because its sheet only accompanies the links on the sheet of `other`.
 
     That is typical of a workbook with one sheet of nodes and one sheet of links.
@@ -198,7 +200,7 @@ def _gives_way(attempt: Attempt[T], other: Attempt[T]) -> bool:
     )
 
 
-def _question(
+def _question[T: Result](
     content: Content, rivals: list[Attempt[T]], attempts: list[Attempt[T]], doubts: list[ScenarioError]
 ) -> ScenarioError:
     """Return the error to raise when a file has no single evident interpretation.
@@ -216,7 +218,7 @@ def _question(
     return _question_about(content, choices, errors, _main_doubt(rivals, choices, doubts))
 
 
-def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
+def _distinct_results[T: Result](rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> list[Attempt[T]]:
     """Return one attempt for each different network that the user can choose.
 
     The plausible attempts (`rivals`) come first, followed by the attempts without evidence on the same sheets.
@@ -230,7 +232,7 @@ def _distinct_results(rivals: list[Attempt[T]], attempts: list[Attempt[T]]) -> l
     return shown
 
 
-def _main_doubt(
+def _main_doubt[T: Result](
     rivals: list[Attempt[T]], shown: list[Attempt[T]], doubts: list[ScenarioError]
 ) -> ScenarioError | None:
     """Return the error that best explains why the user must choose how to read the file, or None.
@@ -244,7 +246,7 @@ def _main_doubt(
     return doubts[0] if doubts and not rivals else None
 
 
-def _question_about(
+def _question_about[T: Result](
     content: Content, shown: list[Attempt[T]], errors: list[ScenarioError], doubt: ScenarioError | None
 ) -> Question:
     """Return the question that offers the `shown` results. Its reason is the first error, the doubt, or a general one."""
@@ -286,7 +288,7 @@ def _first_link(topology: Explicit) -> str:
     return ""
 
 
-def _candidate(attempt: Attempt[T], result: T) -> Candidate:
+def _candidate[T: Result](attempt: Attempt[T], result: T) -> Candidate:
     """Describe the result of an attempt for the user: its options, its size, and its first links or nodes."""
     content, topology = attempt.content, result.network.topology
     node_count = len(topology.nodes)
