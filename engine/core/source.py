@@ -190,7 +190,8 @@ def is_same(a: CodeType, b: CodeType) -> bool:
 
     def content(code: CodeType) -> list[Any]:
         constants = [x for x in code.co_consts if not isinstance(x, CodeType)]
-        operators = [step.arg for step in _steps(code) if step.opname.endswith(("_OP", "_INT"))]
+        # Small numbers, and constants such as True and None, are arguments of instructions too.
+        operators = [step.arg for step in _steps(code) if step.opname.endswith(("_OP", "_INT", "_CONSTANT"))]
         return [code.co_names, code.co_varnames, constants, operators]
 
     return list(map(content, nested_codes(a))) == list(map(content, nested_codes(b)))
