@@ -28,6 +28,7 @@ from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import Overflows, Param, ProtocolSpec, Role, TooSmall
 from engine.core.demand import Size
+from engine.core.ordered_sum import ordered_sum
 from engine.core.warning_kinds import NO_FORM, PROTOCOL, RunWarning, WarningKind
 from engine.core.warning_text import parameter, with_parameters
 from engine.networks.network import Network, depths
@@ -71,7 +72,7 @@ class ScenarioDemand:
     @cached_property
     def joins(self) -> int:
         """The number of nodes that the scenario's events add."""
-        return ceil(sum(event.new_nodes for event in self._scenario.events))
+        return ceil(ordered_sum(event.new_nodes for event in self._scenario.events))
 
     @cached_property
     def unsubscriptions(self) -> int:
@@ -169,7 +170,9 @@ class ScenarioDemand:
         radio, hops = self._scenario.radio, self.nodes + self.joins + ECHO_HOPS
         if radio.shares_medium:
             hops += ECHO_HOPS * self.publications_within(self._unqueued_s)
-        delays_s = sum(event.by_s for event in self._scenario.events if isinstance(event, DelayMessage))
+        delays_s = ordered_sum(
+            event.by_s for event in self._scenario.events if isinstance(event, DelayMessage)
+        )
         return hops * radio.slow_hop_s + delays_s
 
     def publications_within(self, seconds: float) -> int:

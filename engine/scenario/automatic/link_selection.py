@@ -22,6 +22,7 @@ from math import ceil, floor, log
 from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
+from engine.core.ordered_sum import ordered_sum
 from engine.layers.neighbourhood import STEP
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
@@ -134,7 +135,10 @@ def _timeout(
     for factor in range(least, LONGEST_TIMEOUT + 1):
         missed_hellos = floor(factor * default_periods)
         # A link times out if that many hellos in a row are lost. The sum is the expected number of such links.
-        if all(sum((1.0 - ratio) ** missed_hellos for ratio in ratios) <= MOST_TIMEOUTS for ratios in in_use):
+        if all(
+            ordered_sum((1.0 - ratio) ** missed_hellos for ratio in ratios) <= MOST_TIMEOUTS
+            for ratios in in_use
+        ):
             break
     seconds = min(timeout.hi, float(f"{factor * default_periods * values[timeout.multiple_of]:.6g}"))
     return {timeout.name: seconds} if factor > 1 and seconds > values[timeout.name] else {}

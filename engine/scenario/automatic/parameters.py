@@ -9,6 +9,7 @@ from typing import Any
 
 from engine.core.declare import Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
+from engine.core.ordered_sum import ordered_sum
 from engine.core.underlay import ROUTE_METRIC
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.explicit import Explicit
@@ -91,7 +92,9 @@ def _check_periods(
     declared = spec.all_params()
     loads = control_loads(spec, radio, network, {p.name: chosen.get(p.name, p.default) for p in declared})
     timeouts = (p.name for p in declared if p.multiple_of in loads or p.name in SILENCES)
-    if (load := sum(loads.values())) > most_load(radio) and given.keys().isdisjoint([*loads, *timeouts]):
+    if (load := ordered_sum(loads.values())) > most_load(radio) and given.keys().isdisjoint(
+        [*loads, *timeouts]
+    ):
         problem = f"even with long periods, its control messages need about {100 * load:,.0f} % of this radio's air time"
         faster = "a faster radio.preset" if isinstance(radio, LoRa) else "a faster radio"
         allowed = (
