@@ -38,7 +38,7 @@ def decoded(data: bytes, file: str) -> str:
     try:
         return decode_source(data)
     except SyntaxError, ValueError, LookupError:
-        # Python 3.15 refuses null bytes here, and earlier versions refuse them when they compile the text.
+        # Python 3.15 refuses null bytes here, and 3.14 refuses them when it compiles the text.
         problem = "this is not text in UTF-8" + ": it contains null bytes" * (b"\0" in data)
         raise PluginError(file, 1, problem, "Save the file as UTF-8") from None
 

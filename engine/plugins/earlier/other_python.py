@@ -7,6 +7,7 @@ such stubs. If any other stub remains, the plug-in is refused.
 import dataclasses
 import inspect
 import pickle
+import sys
 from collections.abc import Callable, Mapping
 from types import CodeType, FunctionType
 from typing import IO, Any, ClassVar, ForwardRef, cast
@@ -43,7 +44,12 @@ class OtherPythonUnpickler(PresentNames, pickle._Unpickler):
             return type(name, (), {"__new__": lambda _: dataclasses.MISSING})
         if name == "_unpickle__CustomPickled":  # Numba would unpickle the bytecode itself
             raise self._refusal("a function that Numba compiles is stored only as bytecode")
-        return super().find_class(module, name)
+        try:
+            return super().find_class(module, name)
+        except AttributeError, ImportError:
+            if module.partition(".")[0] in sys.stdlib_module_names:
+                raise self._refusal(f"this Python has no {module}.{name}") from None
+            raise
 
     def _reduce(self) -> None:
         """Execute the pickle's instruction to call a function."""
