@@ -155,7 +155,7 @@ def end_group(child: subprocess.Popen[bytes]) -> None:
     for wanted, patience_s in ((signal.SIGTERM, 5.0), (signal.SIGKILL, 5.0)):
         try:
             os.killpg(child.pid, wanted)
-        except ProcessLookupError, PermissionError:
+        except (ProcessLookupError, PermissionError):
             break
         try:
             child.wait(timeout=patience_s)

@@ -46,10 +46,11 @@ def inputs(check: Check) -> str:
         if not (files := list(filter(Path.is_file, paths))):  # an enclosing repository ignores this folder
             return ""
         contents = digest(files)
+        node = subprocess.check_output(["node", "--version"])
     except OSError, subprocess.CalledProcessError:
         return ""
     settings = [os.environ.get(name) for name in _RELEVANT_VARIABLES]
-    described = repr((contents, check.command, check.env, settings, PYTHON.resolve()))
+    described = repr((contents, check.command, check.env, settings, PYTHON.resolve(), node))
     return hashlib.sha256(described.encode()).hexdigest()
 
 

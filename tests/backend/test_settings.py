@@ -26,7 +26,7 @@ def test_every_setting_can_be_given_in_the_environment() -> None:
 
 
 def test_unrelated_environment_variables_are_ignored() -> None:
-    assert Settings.from_env({"RINGCAST_NODE": "/usr/bin/node", "MAX_NODES": "1"}).max_nodes == 20_000
+    assert Settings.from_env({"RINGCAST_OTHER": "1", "MAX_NODES": "1"}).max_nodes == 20_000
 
 
 @pytest.mark.parametrize(

@@ -82,6 +82,11 @@ def test_boot_py_parses_on_python_3_4() -> None:
     ast.parse((ROOT / "tools" / "boot.py").read_text(), feature_version=(3, 4))
 
 
+@pytest.mark.parametrize("module", ["build_backend", "console", "node", "parts"])
+def test_the_build_backend_parses_on_an_old_python_so_that_pip_can_name_the_required_version(module) -> None:
+    ast.parse((ROOT / "tools" / f"{module}.py").read_text("utf-8"), feature_version=(3, 11))
+
+
 def test_too_old_a_python_gives_a_one_line_error(tmp_path: Path) -> None:
     newer_wanted = (ROOT / "tools" / "boot.py").read_text().replace("NEEDED = (3, 15)", "NEEDED = (3, 99)")
     (tmp_path / "boot.py").write_text(newer_wanted)
