@@ -101,8 +101,9 @@ class Sweep:
             if loaded_digests.get(name) != digest and (among is None or name in among):
                 problem = f"the plug-in {name} {'has changed' if name in loaded_digests else 'is not loaded'}"
                 allowed = (
-                    "the plug-in as it was (for a class in a script, also the global variables that it uses; "
-                    "for a file, --plugin with the file as it was), or a new sweep; the old results stay readable"
+                    "the plug-in as it was (for a class in a script, also the global variables that it uses and the "
+                    "version of Python; for a file, --plugin with the file as it was), or a new sweep; "
+                    "the old results stay readable"
                 )
                 raise ScenarioError("plugins", name, allowed, problem)
         # A protocol that the sweep uses but does not list as a plug-in was built in, so it must not be a plug-in here.

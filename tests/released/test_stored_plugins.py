@@ -23,6 +23,13 @@ from tests.released.withdrawn import WITHDRAWN_WARNINGS
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
 
+def test_asking_for_trust_in_a_pickled_class_names_the_python_that_stored_it(own_registry):
+    with pytest.warns(UserWarning, match=f"{OF_REACH}|old definition"):
+        results = read_sweep(HERE / "2.4.0" / "script-sweep")
+    with pytest.raises(ringcast.ScenarioError, match=r"ran under Python 3\.11.*trust_plugins=True"):
+        results.reproduce(0)
+
+
 @pytest.mark.slow
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
