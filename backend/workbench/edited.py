@@ -12,7 +12,7 @@ from typing import Any
 from backend.live.questions.why import ANSWERING
 from backend.workbench.answers import Code, Mistake, Output, Printed
 from backend.workbench.printout import Printout
-from engine.core.declare import ProtocolSpec, fields
+from engine.core.declare import ProtocolSpec, fields, message_hints
 from engine.core.errors import PluginError
 from engine.core.storage import slotted
 from engine.interpreted.loop_fusion import fuse
@@ -79,7 +79,7 @@ class Edited:
         for name, module in list(sys.modules.items()):
             if name.startswith(load.MODULE) and getattr(module, "__file__", None) == self._path:
                 del sys.modules[name]
-        for cached in (fields, fuse, slotted):
+        for cached in (fields, fuse, message_hints, slotted):
             cached.cache_clear()
 
     def _print(self, *values: object, sep: str | None = " ", **_: Any) -> None:
