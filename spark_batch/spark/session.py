@@ -12,6 +12,7 @@ import re
 import subprocess
 import threading
 import time
+import warnings
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable, Mapping
 from contextlib import suppress
@@ -26,6 +27,14 @@ if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
     from spark_batch.executor.tasks import Task
+
+# PySpark says this when it connects and in `mapInArrow`, but Ringcast passes it only Arrow. `toPandas` still warns.
+warnings.filterwarnings(
+    "ignore",
+    "PySpark does not yet fully support pandas",
+    FutureWarning,
+    module=r"pyspark\.(testing|sql\.pandas\.functions|sql\.connect\.utils)",
+)
 
 MASTER_VARIABLE = "RINGCAST_MASTER"
 DEFAULT_MASTER = "local[*]"

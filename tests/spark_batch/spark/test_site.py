@@ -270,7 +270,7 @@ def test_an_unsuitable_python_on_a_worker_is_reported_and_task_slots_are_counted
         f"on worker {os.uname().nodename}, {bare} lacks defusedxml, filelock, numpy, pandas, platformdirs, pyarrow,"
         " pyyaml and cannot import numba (Numba needs another NumPy) and has pydantic 1.10.2, which is too old. Run"
     )
-    assert "'pyarrow>=18' 'pydantic>=2.12'" in lacking
+    assert "'pyarrow>=26' 'pydantic>=2.14'" in lacking
     assert absent.startswith(f"on worker {HOST}, there is no Python /no/python")
     assert other.startswith(f"on worker {HOST}, Python is {version}, but the driver has Python 3.99")
     assert all("PYSPARK_PYTHON" in text for text in (lacking, absent, other))
