@@ -87,6 +87,7 @@ class Sessions(SessionHost[Session]):
         id = (session_copies.PREFIX if copy else "") + secrets.token_hex(8)
         async with self.reserve_slot(copy):
             session = await self.builder.build(id, secrets.token_urlsafe(24), scenario, start, example)
+            self.check_open()  # the writer thread may have ended meanwhile
             await self.saving.everything(session.record)
             return self._admit(session)
 

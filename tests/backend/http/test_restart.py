@@ -55,3 +55,18 @@ def test_a_server_that_is_stopping_refuses_to_delete_a_session(server, monkeypat
         refused = server.http.delete(path, headers={"Ringcast-Token": session["token"]})
     assert (refused.status_code, refused.json()["error"]["message"]) == (503, "the server is stopping")
     assert server.http.get(path).json()["parked"] is False
+
+
+@pytest.mark.hosts("local")
+def test_a_server_that_stops_while_it_builds_a_session_refuses_it(own_server, monkeypatch):
+    server = own_server()
+    build = server.sessions.builder.build
+
+    async def build_and_stop(*arguments):
+        session = await build(*arguments)
+        await server.sessions.close()
+        return session
+
+    monkeypatch.setattr(server.sessions.builder, "build", build_and_stop)
+    refused = server.http.post("/api/sessions", json={"scenario": scenario()})
+    assert (refused.status_code, refused.json()["error"]["message"]) == (503, "the server is stopping")
