@@ -26,9 +26,11 @@ def _package(frame):
 class _System(ModuleType):
     """A class for the module `sys` that makes `sys.platform` depend on the caller."""
 
-    @property
-    def platform(self):
-        return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
+    def __getattribute__(self, name):
+        """Python skips a module's property in code that runs often, but not this method."""
+        if name == "platform":
+            return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
+        return super().__getattribute__(name)
 
     def __reduce__(self):
         """New modules get the class of `sys`, and PySpark pickles only plain modules by their names."""
