@@ -108,4 +108,4 @@ def test_a_sweep_without_metrics_says_a_warning_about_its_document_once(session)
         ringcast.sweep(
             SWEEP.plain | {"base": late, "axes": [], "compare": None, "metrics": []}, spark=session.spark
         )
-    assert len([x for x in caught if "pyspark" not in x.filename]) == 1
+    assert len([x for x in caught if "fully support pandas" not in str(x.message)]) == 1
