@@ -4,4 +4,4 @@ It reads no clock, opens no socket, and draws random numbers only from its own s
 reads networks, plug-ins and the source of protocols, and it writes compiled code and the folders of sweeps.
 """
 
-ENGINE_VERSION = "3.0.0"
+ENGINE_VERSION = "3.1.0"

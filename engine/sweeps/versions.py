@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from engine import ENGINE_VERSION
 
-FORMAT = 9
+FORMAT = 10
 """The format of new folders. When it changes, give the previous format a record in `engine.sweeps.earlier.formats`."""
 VERSIONS = "versions.json"
 

@@ -49,8 +49,9 @@ class Format:
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
+_9 = replace(CURRENT)
 _8 = replace(
-    CURRENT,
+    _9,
     lacks_named_warnings=True,
     counts_from_last_command=True,
     ends_load_with_run=True,
@@ -83,9 +84,9 @@ _3 = replace(_4, leaves_out_unfinished=True)
 _2 = replace(_3, leaves_out_unfinished=False, counts_unfinished_as_lost=True)
 _1 = replace(_2, lacks_unhealed=True, unjudged_protocols=("aodv",))
 
-EARLIER = {1: _1, 2: _2, 3: _3, 4: _4, 5: _5, 6: _6, 7: _7, 8: _8}
+EARLIER = {1: _1, 2: _2, 3: _3, 4: _4, 5: _5, 6: _6, 7: _7, 8: _8, 9: _9}
 """The record of each earlier format, by its number."""
-_FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7, "2.7.": 8}
+_FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7, "2.7.": 8, "3.0.": 9}
 """The format that each earlier release wrote, by the beginning of its version."""
 
 

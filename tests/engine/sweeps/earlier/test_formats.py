@@ -54,7 +54,7 @@ def files(path):
 
 def test_every_earlier_format_has_a_record():
     assert list(EARLIER) == list(range(1, FORMAT))
-    assert format_numbered(FORMAT) == format_written_by("3.0.0") == CURRENT
+    assert format_numbered(FORMAT) == format_written_by(ENGINE_VERSION) == CURRENT
 
 
 @pytest.mark.parametrize("path", FOLDERS, ids=name_of)
