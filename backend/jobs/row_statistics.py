@@ -15,7 +15,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, extension
+from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.folder import MAX_POINTS
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.statistics import Pairs, distribution
@@ -132,18 +134,22 @@ class StoredRows:
     def summary(self) -> dict[str, Any]:
         """Return what summary.json would hold for all stored rows, without the versions.
 
-        That is the counts of finished, failed and warned runs, the statistics of the first MAX_POINTS points (parameter
-        combinations), and the paired differences between the points that the sweep compares.
+        That is the counts of finished, failed and warned runs, the automatic values, the statistics of the first
+        MAX_POINTS points (parameter combinations), and the paired differences between the points that the sweep compares.
         """
         sweep, runs_done, problems, points = self._sweep, 0, Problems(), []
-        pairs = Pairs(sweep, sweep.metrics)
-        for point, columns in self.by_point(sweep.metrics):
+        pairs, automatic = Pairs(sweep, sweep.metrics), AutomaticValues(sweep)
+        for point, columns in self.by_point([*sweep.metrics, *AUTOMATIC_COLUMNS]):
+            automatic.add(columns)
             runs_done, problems = runs_done + len(columns["run"]), problems + Problems.of_rows(columns)
             if point < MAX_POINTS:
                 points.append(self._point(point, columns))
                 pairs.add(point, columns)
+        times = automatic.varying_times
         return {
             **problems.as_summary(sweep, runs_done),
+            "automatic": automatic.as_summary(),
+            **({"incomparable": incomparable_points(sweep, MAX_POINTS, times)} if times else {}),
             "points": points,
             "differences": [
                 {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()
