@@ -4,6 +4,8 @@
 In 2.7.0, each item named `default-…` relies on a default that later versions may correct. Its link, session, report
 and sweep row must keep their digest even then. A hand-written scenario file only has to run, unless `corrections.json`
 lists it, and keeps its digest once it is `upgraded`.
+In 3.0.0, every scenario relies on automatic values, and `expected.json` has the results that no other file records.
+Only the newest version has programs.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
@@ -37,7 +39,7 @@ MODEL_CORRECTIONS = json.loads((HERE / "corrections.json").read_text("utf-8"))
 """The stored runs that a correction of the model has changed since 2.7.0. See corrected/README.md."""
 SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.0"}
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
-SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0* 2.7.0*"
+SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0* 2.7.0* 3.0.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
@@ -78,8 +80,10 @@ def case(id: str, *values: Any, fast: str = "*", slow: str = "") -> Any:
 
 
 def _entries(content: Any) -> Iterable[tuple[str, Any]]:
-    """Return the entries of a file with their names. The file is a list if several entries have the same name."""
-    return content.items() if isinstance(content, dict) else [(entry["name"], entry) for entry in content]
+    """Return the entries of a file with their names. A list has only names, or entries that can share a name."""
+    if isinstance(content, dict):
+        return content.items()
+    return [(entry if isinstance(entry, str) else entry["name"], entry) for entry in content]
 
 
 def each(

@@ -29,8 +29,11 @@ def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, nam
     loaded = sandbox.load(sandbox.ask("GET", f"originals/{name}/{then['checksum']}"))
     assert loaded["mistake"] is None
     # A version's folder has only its new scenarios, so a protocol's latest run may be in an earlier folder.
+    # The scenarios of 3.0.0 are left out, because they rely on automatic values.
     run = {"managed-flooding": "long-fast"}.get(name, name)
-    with_run = [x for x in versions("runs.json") if x <= version and run in frozen(x, "runs.json")]
+    with_run = [
+        x for x in versions("runs.json") if x <= min(version, "2.7.0") and run in frozen(x, "runs.json")
+    ]
     version, run = (with_run[-1], run) if with_run else (min(version, "2.3.0"), "my-flood")
     scenario = frozen(version, f"scenarios/{run}.json")
     scenario["protocol"]["name"] = loaded["protocol"]["name"]

@@ -1,4 +1,4 @@
-"""Every name that the manual of 2.7.0 shows still exists, even if a later manual no longer shows it.
+"""Every name that the manual of 3.0.0 shows still exists, even if a later manual no longer shows it.
 
 `documented-names.txt` lists the names. An attribute of instances is looked up on a real instance, as a program would do.
 """

@@ -1,4 +1,4 @@
-"""The programs in `2.7.0/programs` follow the manual of that version, and must run unchanged but for `UPGRADES`.
+"""The programs in `3.0.0/programs` follow the manual of that version, and must run unchanged but for `UPGRADES`.
 
 Each program makes its own assertions. It runs in an empty folder, and gets the address of a server as its argument.
 """
@@ -14,16 +14,16 @@ import pytest
 from tests.backend.support import serving, settings_for
 from tests.released.support import HERE, MODEL_CORRECTIONS, case, frozen
 
-PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("2.7.0/programs/*.py.txt"))
-COMMANDS = frozen("2.7.0", "programs/commands.json")
-UPGRADES = {"class_protocol": ('workload={"subscribers": 3}', 'workload={"subscribers": 3, "start_s": 30}')}
+PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("3.0.0/programs/*.py.txt"))
+COMMANDS = frozen("3.0.0", "programs/commands.json")
+UPGRADES = {}
 """The changelog's upgrade step for each program that `corrections.json` lists, as a replacement in its text."""
 
 
 @pytest.fixture(scope="module")
 def address(tmp_path_factory):
     """The address of a server that offers the programs' lesson."""
-    course = HERE / "2.7.0/programs/my-course"
+    course = HERE / "3.0.0/lessons"
     with serving(
         settings_for(tmp_path_factory.mktemp("server"), lessons=course, master="local[1]")
     ) as server:
@@ -41,8 +41,8 @@ def test_a_program_that_follows_the_manual_still_works(files_of, address, tmp_pa
         "XDG_DATA_HOME": str(tmp_path / "share"),  # for the key of real nodes
         "no_proxy": "127.0.0.1",
     }
-    program = files_of("2.7.0") / f"programs/{name}.py"
-    assert (name in UPGRADES) == (f"2.7.0 program {name}.py" in MODEL_CORRECTIONS)
+    program = files_of("3.0.0") / f"programs/{name}.py"
+    assert (name in UPGRADES) == (f"3.0.0 program {name}.py" in MODEL_CORRECTIONS)
     if name in UPGRADES:
         program.write_text(program.read_text("utf-8").replace(*UPGRADES[name]), "utf-8")
     command = [sys.executable, program, address]

@@ -42,6 +42,7 @@ ONLY_PICKLED = (
     "2.4.0/script-sweep",
     "2.5.0/script-sweep",
     "2.7.0/script-sweep",
+    "3.0.0/script-sweep",
 )
 """The sweeps whose protocol exists only as the stored pickle."""
 QUIET = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 9}

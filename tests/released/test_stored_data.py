@@ -58,7 +58,7 @@ RELAPSED_START_UPS = {("2.4.0", "battery"): 2.5, ("2.6.0", "migration"): 1.2}
 
 @each(
     "runs.json",
-    omit="2.7.0-default-* 2.7.0-faults",  # `faults` exists only as a link and a session
+    omit="2.7.0-default-* 2.7.0-faults 3.*",  # `faults` exists only as a link and a session
     fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links "
     "2.3.0-everything 2.4.0-long-fast 2.5.0-sleep 2.5.0-snr 2.6.0-device",
 )
@@ -128,7 +128,7 @@ def test_every_documented_digest_change_names_a_released_scenario_and_a_reason()
     assert all(CORRECTED.values())
 
 
-@each("runs.json", fast="1.0.0-flooding 2.0.0-aodv 2.2.0-my-flood 2.2.0-schedule")
+@each("runs.json", omit="3.*", fast="1.0.0-flooding 2.0.0-aodv 2.2.0-my-flood 2.2.0-schedule")
 def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_made_it(
     server_of, version, name, then
 ):
@@ -150,7 +150,7 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
 
 @each(
     "runs.json",
-    omit="2.7.0-default-* 2.7.0-faults",
+    omit="2.7.0-default-* 2.7.0-faults 3.*",
     fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace",
 )
 def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
@@ -163,7 +163,7 @@ def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of
         assert within(spelt_out(document), scenario) == scenario
 
 
-@each("sessions.json", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
+@each("sessions.json", omit="3.*", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
 def test_a_stored_session_is_restored_with_its_branches(server_of, version, name, then):
     server = server_of(version)
     with viewer_of(server, then) as viewer:
@@ -320,7 +320,7 @@ def test_a_network_file_is_read_as_the_same_network_as_in_earlier_releases(ringc
     assert {key: topology.get(key) for key in then} | {"nodes": nodes} == then
 
 
-@each("networks.json", fast="2.5.0-meshtastic.txt *-snr.csv")
+@each("networks.json", omit="3.*", fast="2.5.0-meshtastic.txt *-snr.csv")
 def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_digest(
     ringcast, tmp_path, version, name, then
 ):

@@ -1,4 +1,4 @@
-"""Sweep folders of formats 4 to 8 keep their rows, and reproduce them with the plug-ins that they store."""
+"""Sweep folders of formats 4 to 9 keep their rows, and reproduce them with the plug-ins that they store."""
 
 import json
 import shutil

@@ -33,6 +33,13 @@ const LINKS: [string, string, Link][] = [
   ...released<Link>(['2.1.0', '2.2.0', '2.7.0'], 'code-links.json'),
   ...released<Link>(['2.3.0', '2.4.0'], 'addresses.json', 'code'),
   ['code', '2.5.0', (json('2.5.0', 'browser.json') as { code: Link }).code],
+  ...released<{ link: string; sha256: string }>(['3.0.0'], 'code-links.json').map(
+    ([key, version, then]): [string, string, Link] => [
+      key,
+      version,
+      { ...then, origin: 'psvr', file: 'my-psvr.py', run: then.link.slice(then.link.indexOf('.s1.') + 1) },
+    ],
+  ),
 ]
 interface Original {
   checksum: number
@@ -41,7 +48,7 @@ interface Original {
 const ORIGINALS = [
   ...released<Original>(['2.1.0', '2.2.0', '2.3.0', '2.4.0'], 'originals.json'),
   // These files are lists, because they have two originals of one protocol.
-  ...['2.5.0', '2.6.0', '2.7.0'].flatMap((version) =>
+  ...['2.5.0', '2.6.0', '2.7.0', '3.0.0'].flatMap((version) =>
     (json(version, 'originals.json') as (Original & { name: string })[]).map(
       (then): [string, string, Original] => [then.name, version, then],
     ),
