@@ -30,8 +30,6 @@ log = logging.getLogger("ringcast")
 
 CANCEL_TIMEOUT_S = 1.7
 """After this time without an answer to a cancel, the batch process is killed."""
-START_TIMEOUT_S = 120.0
-"""A starting process is killed after so long without a message. In a cluster's queue it reports every second."""
 SILENCE_TIMEOUT_S = 90.0
 """A process with jobs sends messages every second. After so long without a message, it counts as hung."""
 MAX_TRIES = 3
@@ -227,14 +225,14 @@ class Scheduler:
             self._load_code()
             self._start_jobs()
             self._check_process(self.in_state("running"), now)
-        elif self.worker.waiting and not self.in_state("queued") and now >= self._wanted_until:
-            # The process is still waiting for admission to the cluster, but nobody needs it any more.
+        elif self.worker.was_ready:
+            if now - self.worker.message_at > SILENCE_TIMEOUT_S:
+                log.error("the batch process does not stop: killed")
+                self.worker.kill()
+        elif not self.in_state("queued") and now >= self._wanted_until:
+            # A start has no time limit, because of busy machines and clusters' queues. It ends when nobody needs it.
             self.worker.ask_to_stop()
             self.worker.kill()  # it does not read its input yet
-        elif now - max(self.worker.started_at, self.worker.message_at) > START_TIMEOUT_S:
-            # The process is starting or stopping, and has been silent for too long.
-            log.error("the batch process does not %s: killed", "stop" if self.worker.stopping else "start")
-            self.worker.kill()
 
     def _load_code(self) -> None:
         """Tell the batch process to load the code of the sweep that was last passed to `prepare`, unless it has already."""

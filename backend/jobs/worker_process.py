@@ -109,7 +109,7 @@ class WorkerProcess:
         self.command, self.master, self.folder = list(command), master, folder
         self.on_message, self.on_exit = on_message, on_exit
         self.ready = self.stopping = self.was_ready = False
-        self.started_at = self.message_at = 0.0  # on the monotonic clock
+        self.message_at = 0.0  # on the monotonic clock
         self.waiting: str | None = None  # why it is not ready, if it has said so
         self._exit_text = ""
         self._process: asyncio.subprocess.Process | None = None
@@ -135,7 +135,7 @@ class WorkerProcess:
             return False
         self.ready = self.stopping = self.was_ready = False
         self._exit_text = "it did not start"
-        self.started_at = self.message_at = time.monotonic()
+        self.message_at = time.monotonic()
         self._task = asyncio.create_task(self._run(lock), name="batch process")
         return True
 

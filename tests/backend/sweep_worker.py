@@ -1,12 +1,12 @@
 """Imitates the batch process without Spark: it uses the same line protocol, simulates the runs and writes the same files.
 
-    python sweep_worker.py [--trouble TEXT] [--broken TEXT] [--queue FILE]
+    python sweep_worker.py [--trouble TEXT] [--broken TEXT] [--queue FILE] [--slow FILE]
 
 A word in a sweep's name selects a behaviour. `wait` pauses after the first chunk until there is a file `go` in the sweep's
 folder, and `deaf` does the same but ignores a cancel. `die` ends the process after the first chunk, `die-once` does that
 only once, and `full` fails as on a full disk.
 `--trouble` and `--broken` imitate a process that cannot start, with and without a `trouble` message to the server.
-`--queue` imitates waiting in a cluster's queue until the file exists.
+`--queue` imitates waiting in a cluster's queue until the file exists, and `--slow` a start that is silent until then.
 """
 
 import json
@@ -169,6 +169,8 @@ def main() -> int:
     while "--queue" in sys.argv and not Path(sys.argv[-1]).exists():
         say(**{"is": "waiting"}, reason="waiting in the cluster's queue")
         time.sleep(0.1)
+    while "--slow" in sys.argv and not Path(sys.argv[-1]).exists():
+        time.sleep(WAIT_S)
     sys.stdout.write("a line that is not of the protocol\n")
     say(**{"is": "ready"})
     threading.Thread(target=listen, daemon=True).start()

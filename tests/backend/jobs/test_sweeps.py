@@ -142,13 +142,20 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     assert found["metrics"] == ["all_transmissions", "stabilised_s.tree"]
     assert {"delivery_ratio", "sent.PUB"} <= set(found["measurable"])
     batch = server.server.state.jobs.scheduler.worker
-    wait_for(lambda: batch.ready, "the process to be warm", SLOWLY_S)
+
+    def is_ready_on_request() -> bool:
+        """Keep wanting the process, whose start may take longer than the short idle time."""
+        assert server.http.post("/api/sweeps/prepare").json()["refusal"] is None
+        return batch.ready
+
+    wait_for(lambda: batch.exists, "the estimate to start the process")
+    wait_for(is_ready_on_request, "the process to be warm", SLOWLY_S)
     started = pid(server)
     warmed = server.settings.data / "sweeps" / "warmed"
     wait_for(lambda: warmed.exists() and warmed.read_text() == "looked at\n", "the order to load the code")
     server.http.post("/api/sweeps/estimate", json=sweep("looked at again") | {"method": "compiled"})
     os.kill(started, signal.SIGSTOP)  # Spark takes several turns of the scheduler to stop
-    batch.started_at = batch.message_at = batch.message_at - 600  # as with the default time without a sweep
+    batch.message_at -= 600  # as with the default time without a sweep
     wait_for(lambda: batch.stopping, "the order to stop", SLOWLY_S)
     time.sleep(2 * jobs.TURN_S)
     os.kill(started, signal.SIGCONT)
@@ -157,8 +164,7 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     assert warmed.read_text() == "looked at\n", "once is enough"
     assert not alive(started)
 
-    assert server.http.post("/api/sweeps/prepare").json()["refusal"] is None
-    wait_for(lambda: batch.ready, "the mere intention to start the process", SLOWLY_S)
+    wait_for(is_ready_on_request, "the mere intention to start the process", SLOWLY_S)
     started = pid(server)
     wait_for(lambda: not batch.exists, "the unused process to end", SLOWLY_S)
     assert not alive(started)
@@ -315,9 +321,29 @@ def test_waiting_in_a_clusters_queue_is_shown_never_times_out_and_can_be_cancell
     server.http.post(f"/api/sweeps/{id}/resume")
     until(server, id, "queued", reason=waiting)
     process, since = pid(server), worker.message_at
-    worker.started_at -= 3600
     wait_for(lambda: worker.message_at > since + 1, "the scheduler to take some turns")
     (tmp_path / "admitted").touch()
+    until(server, id, "done")
+    assert pid(server) == process
+
+
+@pytest.mark.slow
+def test_a_silent_start_of_spark_never_times_out_and_can_be_cancelled(
+    own_server: Callable[..., Serving], scripted: Callable[..., None], tmp_path: Path
+) -> None:
+    scripted("--slow", str(tmp_path / "started"))
+    server = own_server()
+    planner = server.server.state.jobs.scheduler
+    id = post(server)["id"]
+    wait_for(lambda: planner.worker.pid, "the process")
+    assert server.http.post(f"/api/sweeps/{id}/cancel").json()["state"] == "cancelled"
+    wait_for(lambda: not planner.worker.exists, "the start to be given up")
+    server.http.post(f"/api/sweeps/{id}/resume")
+    wait_for(lambda: planner.worker.pid, "the next process")
+    process = pid(server)
+    planner.turn(time.monotonic() + 3600)
+    assert job(server, id)["reason"] == "Spark is starting"
+    (tmp_path / "started").touch()
     until(server, id, "done")
     assert pid(server) == process
 
