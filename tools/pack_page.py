@@ -37,7 +37,7 @@ LEFT_OUT = (
     "starlette/authentication", "starlette/config", "starlette/endpoints", "starlette/middleware/authentication",
     "starlette/middleware/cors", "starlette/middleware/gzip", "starlette/middleware/sessions", "starlette/middleware/wsgi",
     "starlette/schemas", "starlette/templating",
-    "charset_normalizer/cli/", "charset_normalizer/cd.cpython", "charset_normalizer/md.cpython", "dateutil/rrule",
+    "chardet/cli", "chardet/evaluation", "chardet/models/training_metadata", "dateutil/rrule",
     "dateutil/tz/win", "dateutil/zoneinfo/", "tzdata",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
@@ -75,7 +75,9 @@ STDLIB_LEFT_OUT = (
     "pyodide/console", "rlcompleter", "runpy", "shelve", "sysconfig/__main__", "tabnanny", "tomllib/",
     "urllib/robotparser", "zipapp",
 )  # fmt: skip
-ENCODINGS = re.compile(r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|idna|latin_1|punycode|utf)")
+ENCODINGS = re.compile(
+    r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|cp932|cp949|gb18030|idna|latin_1|punycode|utf)"
+)
 """Those that no file in use has."""
 DOCUMENTED = ("_pyodide/", "pyodide/")
 """Pyodide reads its own documentation while it starts."""

@@ -14,14 +14,16 @@ WIDE = ["utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("text", ["a b\n", "Grüße;Küche\n1;2\n", "東京,大阪\n一,😀\n"])
+@pytest.mark.parametrize("text", ["a b\nb c\n", "Grüße;Küche\n1;2\n", "東京,大阪\n一,😀\n"])
 @pytest.mark.parametrize("encoding", ["utf-8", *WIDE])
 @pytest.mark.parametrize("mark", ["", "\ufeff"])
 @pytest.mark.parametrize("end", ["\n", "\r\n", "\r", "\r\r\n"])
 def test_text_is_decoded_from_every_unicode_encoding_and_line_ending(text, encoding, mark, end):
     found, note = decoded((mark + text.replace("\n", end)).encode(encoding), "x")
     assert found == text
-    assert note == ("" if mark or encoding == "utf-8" else f"read as {encoding[:6].upper()}")
+    assert note.partition(";")[0] == (
+        "" if mark or encoding == "utf-8" else f"read as {encoding[:6].upper()}"
+    )
 
 
 def test_windows_1252_is_decoded_with_a_note_about_the_guess():
@@ -42,10 +44,25 @@ def test_windows_1252_is_decoded_with_a_note_about_the_guess():
         ("id;lat;lon\nÄÖÜ;48°19'4\"N;11°10'2\"E\n", "cp1252"),
         ("source target\nÄÖÜ Mühle\n", "cp1252"),
         ("id;lat;lon\nÄÖÜ;48°19'4\"N;11°10'2\"E\n", "utf-16-be"),
+        ("source,target\n東京,大阪\n", "cp932"),
+        ("source,target\n北京,上海\n", "gb18030"),
+        ("source,target\n서울,부산\n", "cp949"),
     ],
 )
 def test_short_tables_that_do_not_resemble_prose_keep_their_letters(text, encoding):
     assert decoded(text.encode(encoding), "x")[0] == text
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "cp1252"])
+def test_the_last_line_of_a_large_file_counts_for_its_encoding(encoding):
+    text = "node1,node2\n" * 30_000 + "Küche,Mühle\n"
+    assert decoded(text.encode(encoding), "x")[0] == text
+
+
+def test_an_error_counts_bytes_from_the_start_of_the_file():
+    with pytest.raises(ScenarioError) as caught:
+        decoded("Kü".encode("utf-8-sig")[:-1], "x")
+    assert (caught.value.path, caught.value.value) == ("x, byte 4", "0xc3")
 
 
 @pytest.mark.parametrize(
@@ -57,10 +74,9 @@ def test_short_tables_that_do_not_resemble_prose_keep_their_letters(text, encodi
         (struct.pack("<40H", *range(40)), "binary data"),
         (b"a b\0c d\n", "binary data"),
         (bytes(64), "binary data"),
-        ("Grüße ".encode() + b"K\xfcche", "not UTF-8"),
-        (b"a \x81", "binary data, or text in an unknown encoding"),
-        (b"\xef\xbb\xbfK\xfcche M\xfchle", "not UTF-8"),
-        ("a b".encode("utf-16")[:-1], "binary data, or text in an unknown encoding"),
+        ("Grüße Kü".encode()[:-1], "not UTF-8"),
+        (b"a \x81", "not Windows-1252"),
+        ("a b".encode("utf-16")[:-1], "not UTF-16"),
         (" \r\n".encode("utf-16"), "empty"),
         (b"a" * 1001, "too big"),
     ],
