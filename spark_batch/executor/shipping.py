@@ -1,10 +1,14 @@
 """Sends Ringcast's code to workers on other machines, as a zip file in the task that is unpacked once per machine.
 
 The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. The folder of the sources is
-named by a hash of its content. Workers need a Python of the same version with the packages of requirements.lock.
+named by a hash of its content. `worker_check` says which Python and packages the workers need.
 
 The folders are temporary files, which cleaners delete one by one. So every task compares them with the zip first.
 """
+
+# Workers get this module by value. Without this import, the cloudpickle of Spark 4.0 would copy the function that
+# computes the annotations of a class, and Python cannot load that copy (SPARK-54269).
+from __future__ import annotations
 
 import importlib
 import io

@@ -9,6 +9,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from pyspark import cloudpickle
 
 from engine.sweeps import Plan
 from spark_batch.driver.waves import Waves
@@ -64,6 +65,24 @@ def test_missing_or_damaged_code_files_on_a_worker_are_restored(tmp_path, patter
         path.unlink() if damage is None else path.write_bytes(damage(data))
     assert answer() == b"42\n"
     assert {path: path.read_bytes() for path in before if path.suffix != ".pyc"}.items() <= before.items()
+
+
+def test_no_class_in_a_task_has_annotations_that_spark_4_0_cannot_send(monkeypatch):
+    monkeypatch.setattr(tasks, "program_for", lambda document: shipping.Program(b"", {}))
+    copied = []
+
+    class Pickler(cloudpickle.Pickler):
+        def reducer_override(self, value):
+            reduced = super().reducer_override(value)
+            if isinstance(value, type) and reduced is not NotImplemented:
+                copied.append(value)
+            return reduced
+
+    program = tasks.ship("")
+    everything = [x for module in (tasks, shipping) for name, x in vars(module).items() if name[:2] != "__"]
+    Pickler(io.BytesIO()).dump([program, everything])
+    assert shipping.Program in copied
+    assert not [cls for cls in copied if vars(cls).get("__annotate_func__")]
 
 
 @pytest.mark.slow
