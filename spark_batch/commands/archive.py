@@ -15,8 +15,6 @@ from spark_batch.spark.java import JAVA_OPTIONS, class_archive, quoted
 from spark_batch.spark.session import Session, connect
 from spark_batch.spark.statistics import by_point, differences
 
-EXIT_TIMEOUT_S = 900.0
-"""Java writes the archive when it exits. At the lowest priority on a busy machine that takes minutes."""
 SWEEP = {
     "version": 1,
     "base": {
@@ -82,4 +80,4 @@ def _stop(session: Session) -> None:
     gateway.shutdown()
     # PySpark's Java process exits when its standard input is closed.
     gateway.proc.stdin.close()
-    gateway.proc.wait(EXIT_TIMEOUT_S)
+    gateway.proc.wait()

@@ -16,7 +16,7 @@ from argparse import ArgumentParser, Namespace
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from urllib.request import urlopen
+from urllib.request import ProxyHandler, build_opener
 
 import psutil
 
@@ -28,7 +28,6 @@ from spark_batch.spark import access
 from spark_batch.spark.java import java_home, java_options, locale_variables, spark_home
 
 HOST = "127.0.0.1"
-START_TIMEOUT_S = 60.0
 STOP_TIMEOUT_S = 10.0
 MASTER, WORKER = access.MASTER_CLASS, "org.apache.spark.deploy.worker.Worker"
 SECRET_FILE = "cluster-secret.conf"
@@ -128,7 +127,7 @@ class Cluster:
     def start(self, workers: int, cores: int = 1, memory: str = "1g", port: int = 0) -> str:
         """Start the cluster, wait until all workers have registered, and return the address of the master.
 
-        Raises: ScenarioError if a cluster is already running, or a process does not start in time.
+        Raises: ScenarioError if a cluster is already running, or one of its processes ends.
         """
         if any(_is_alive(pid) for pid in self.processes().values()):
             raise ScenarioError(
@@ -162,6 +161,8 @@ class Cluster:
         """Start a Spark master or worker that logs to `name`.log, and return its process id."""
         options = [os.environ.get("SPARK_DAEMON_JAVA_OPTS", ""), java_options()]
         options += [f"-D{setting}={value}" for setting, value in access.CLUSTER_SETTINGS.items()]
+        if java_class == MASTER:  # at the next free port, nobody would find it
+            options.append("-Dspark.port.maxRetries=0")
         # SPARK_HOME is left out, because it may name another Spark than the installed package.
         env = {key: value for key, value in os.environ.items() if key != "SPARK_HOME"} | {
             **locale_variables(),
@@ -189,24 +190,22 @@ class Cluster:
         return child.pid
 
     def _wait_for_workers(self, ui_port: int, workers: int, pids: dict[str, int]) -> None:
-        """Wait until the master reports `workers` live workers. Raises: ScenarioError on a timeout or if a process dies."""
-        deadline, alive = time.monotonic() + START_TIMEOUT_S, 0
-        while time.monotonic() < deadline:
+        """Wait until the master reports `workers` live workers. Raises: ScenarioError if a process ends.
+
+        There is no time limit, because a busy machine can take minutes. A worker that cannot register ends by itself.
+        """
+        opener = build_opener(ProxyHandler({}))  # a proxy cannot reach this machine's loopback
+        while not (dead := [name for name, pid in pids.items() if not _is_alive(pid)]):
             # Ask the master's web UI for its status. The request fails until the master has started.
             with (
                 suppress(OSError, ValueError),
-                urlopen(f"http://{HOST}:{ui_port}/json/", timeout=5) as answer,
+                opener.open(f"http://{HOST}:{ui_port}/json/", timeout=5) as answer,
             ):
-                alive = int(json.load(answer)["aliveworkers"])
-            if alive >= workers:
-                return
-            if dead := [name for name, pid in pids.items() if not _is_alive(pid)]:
-                raise ScenarioError(
-                    "cluster", dead[0], f"see {self.folder / dead[0]}.log", "it ended at once"
-                )
+                if int(json.load(answer)["aliveworkers"]) >= workers:
+                    return
             time.sleep(0.2)
-        allowed = f"{workers} within {START_TIMEOUT_S:g} s; see the logs in {self.folder}"
-        raise ScenarioError("cluster", f"{alive} workers", allowed, "not all workers came up")
+        problem = "this process ended while the cluster was starting"
+        raise ScenarioError("cluster", dead[0], f"see {self.folder / dead[0]}.log", problem)
 
     def stop(self) -> int:
         """Terminate the cluster's processes, kill those that outlast STOP_TIMEOUT_S, and return how many there were."""

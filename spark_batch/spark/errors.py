@@ -41,6 +41,8 @@ def reason(error: BaseException) -> str:
 def spark_message(error: BaseException) -> str:
     """Return the message of a Spark error and its root cause, without stack traces and access tokens."""
     text = without_tokens(str(error))
+    if grpc_error := re.match(r'<\w+ of RPC that terminated with:.*?details = "([^\n]*)"', text, re.DOTALL):
+        return grpc_error[1][:MAX_LENGTH]
     # Cut off Java's stack trace.
     main_text = re.split(r"\n\s*(?:\tat |JVM stacktrace:|Driver stacktrace:)", text)[0]
     if "Traceback (most recent call last)" in main_text:

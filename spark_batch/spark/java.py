@@ -115,7 +115,7 @@ def locale_variables() -> dict[str, str]:
     if (sys.platform, sys.getfilesystemencoding()) != ("linux", "utf-8"):
         return {}
     with suppress(OSError, subprocess.SubprocessError):
-        charmap = subprocess.run(["locale", "charmap"], capture_output=True, check=True, timeout=30)
+        charmap = subprocess.run(["locale", "charmap"], capture_output=True, check=True)
         # `locale` complains on standard error if the configured locale is not installed.
         if charmap.stdout.strip() == b"UTF-8" and not charmap.stderr:
             return {}
@@ -125,7 +125,7 @@ def locale_variables() -> dict[str, str]:
 def _version(java: Path) -> int:
     """Return the major version of a Java executable, or 0 if it does not run."""
     try:
-        process = subprocess.run([java, "-version"], capture_output=True, text=True, check=True, timeout=30)
+        process = subprocess.run([java, "-version"], capture_output=True, text=True, check=True)
     except OSError, subprocess.SubprocessError:
         return 0
     match = re.search(r'version "(\d+)', process.stdout + process.stderr)

@@ -43,6 +43,8 @@ YARN_DEFAULTS = {
     "spark.hadoop.ipc.client.connect.max.retries": "1",
     "spark.hadoop.ipc.client.connect.max.retries.on.timeouts": "1",
 }
+FIRST_REQUEST_RETRIES = 5
+"""PySpark would repeat a failed request for ten minutes, also at a port that belongs to no Connect server."""
 JAVA_START_SETTINGS = (
     "spark.driver.memory",
     "spark.driver.extra",
@@ -163,8 +165,19 @@ def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
 def start_connect(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Open a session on a Connect server. Raises: ScenarioError for settings that the server has fixed."""
     from pyspark.sql import SparkSession
+    from pyspark.sql.connect.client.retries import DefaultPolicy
 
     spark = SparkSession.builder.remote(master).getOrCreate()
+    policies = spark.client.get_retry_policies()
+    spark.client.set_retry_policies([DefaultPolicy(max_retries=FIRST_REQUEST_RETRIES)])
+    try:
+        _ = spark.version  # a slow answer is no failure, and is awaited
+    except Exception:
+        # An open session would be reused by the next call, and would repeat its last requests when Python exits.
+        spark.client.set_retry_policies([])
+        spark.stop()
+        raise
+    spark.client.set_retry_policies(policies)
     unchangeable = []
     for name, value in conf.items():
         if spark.conf.isModifiable(name):

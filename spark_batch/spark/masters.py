@@ -2,6 +2,7 @@
 
 import re
 import socket
+import time
 from contextlib import suppress
 from urllib.parse import urlsplit
 
@@ -9,7 +10,8 @@ from engine.core.errors import ScenarioError
 from spark_batch.spark.errors import without_tokens
 
 CONNECT_TIMEOUT_S = 10.0
-"""The time that a master has to accept a connection."""
+"""The time that a master's host has to accept a connection. Its kernel does that, however busy the master is."""
+WATCH_INTERVAL_S = 10.0
 DEFAULT_PORTS = {"spark": 7077, "sc": 15002, "https": 443, "http": 80}
 LOCAL = re.compile(r"local(\[(\*|[0-9]+)(\s*,\s*[0-9]+)?\])?|local-cluster\[[0-9,\s]+\]")
 
@@ -60,6 +62,24 @@ def check_master(master: str) -> None:
             f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check its URL and that it is running"
         )
         raise ScenarioError("master", without_tokens(master), allowed, "the master does not answer")
+
+
+class MasterWatch:
+    """Notices that a master has gone away while we wait for Spark, which may itself wait for ever."""
+
+    def __init__(self, master: str) -> None:
+        self._master, self._checked_at = master, time.monotonic()
+
+    def check(self) -> None:
+        """Raise ScenarioError if a standalone master or Connect server no longer listens. Most calls return at once."""
+        if is_sparks_own(self._master) and time.monotonic() - self._checked_at >= WATCH_INTERVAL_S:
+            check_master(self._master)
+            self._checked_at = time.monotonic()
+
+
+def is_sparks_own(master: str) -> bool:
+    """Whether the URL is the address of a standalone master or a Connect server."""
+    return master.startswith(("spark://", "sc://"))
 
 
 def is_on_this_machine(master: str) -> bool:

@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from engine.core.errors import ScenarioError
 from spark_batch.spark import launch
 from spark_batch.spark.errors import spark_message, without_tokens
-from spark_batch.spark.masters import check_master, is_local
+from spark_batch.spark.masters import MasterWatch, check_master, is_local, is_sparks_own
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
@@ -40,10 +40,9 @@ MASTER_VARIABLE = "RINGCAST_MASTER"
 DEFAULT_MASTER = "local[*]"
 MIN_SPARK = 4
 """Earlier versions can neither take nor return Arrow tables."""
-START_TIMEOUT_S = 90.0
-"""The time that a session has to start. It needs no executor for that, except on YARN."""
 YARN_START_S = 15.0
 """If starting on YARN takes longer than this, the application is reported as waiting in the queue."""
+POLL_S = 1.0
 SLOTS_INTERVAL_S = 1.0
 WAITING = "waiting in the cluster's queue"
 DEATH_S = 2.0
@@ -305,7 +304,9 @@ def connect(
     `on_wait` is called every second while YARN keeps the application in its queue.
     `_start` creates the SparkSession in place of the functions in `launch`.
 
-    Raises: ScenarioError without Java, and if the master does not answer or refuses.
+    The start has no time limit, because a busy machine can take minutes.
+
+    Raises: ScenarioError without Java, if Java dies, and if the master does not answer or refuses.
     """
     check_version()
     submitted_master = launch.submitted_master()
@@ -315,7 +316,7 @@ def connect(
         raise ScenarioError("--master", without_tokens(master), allowed, problem)
     master = submitted_master or master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
     # Under spark-submit, check only the familiar kinds of master, because vendors add kinds that only their Spark knows.
-    if not submitted_master or master.startswith(("spark://", "sc://")):
+    if not submitted_master or is_sparks_own(master):
         check_master(master)
     start_spark = _start or _launcher(master, submitted=bool(submitted_master))
     sessions: list[Session] = []
@@ -330,18 +331,20 @@ def connect(
         except BaseException as error:
             errors.append(error)
 
-    # Start Spark in a thread, so that the wait can time out. On YARN there is no limit, because of its queue.
+    # Spark starts in a thread, while this thread watches the master, reports the status and receives Ctrl-C.
     thread = threading.Thread(target=start, name="spark starts", daemon=True)
     thread.start()
-    thread.join(YARN_START_S if master == "yarn" else START_TIMEOUT_S)
-    while master == "yarn" and thread.is_alive():
-        on_wait(WAITING)
-        thread.join(1.0)
+    watch, began_at = MasterWatch(master), time.monotonic()
+    while thread.is_alive():
+        watch.check()
+        if master == "yarn" and time.monotonic() - began_at >= YARN_START_S:
+            on_wait(WAITING)
+        thread.join(POLL_S)
     if sessions:
         return sessions[0]
-    if errors and isinstance(errors[0], ScenarioError):
+    if isinstance(errors[0], ScenarioError):
         raise errors[0]
-    cause = spark_message(errors[0]) if errors else f"no answer within {START_TIMEOUT_S:g} s"
+    cause = spark_message(errors[0])
     allowed = "a master that answers and takes these settings, such as local[*]"
     raise ScenarioError("master", without_tokens(master), allowed, f"Spark did not start: {cause}")
 

@@ -17,7 +17,7 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark.errors import Cancelled
-from spark_batch.spark.masters import check_master
+from spark_batch.spark.masters import MasterWatch
 from spark_batch.spark.session import WAITING, Session, spark_name
 
 PACKAGES = {
@@ -37,10 +37,12 @@ TOO_NEW = {"numba": "0.69"}
 CHECKING = "checking the workers"
 CHECK_S = 20.0
 """A Connect server does not tell whether it has executors. A check that takes longer there waits for one."""
-MASTER_INTERVAL_S = 10.0
 POLL_S = 0.1
 MAX_HOSTS = 3
-OTHER_PYTHON = "name it with PYSPARK_PYTHON or spark.pyspark.python; with Spark Connect, on the server"
+OTHER_PYTHON = (
+    "PYSPARK_PYTHON or spark.pyspark.python selects the workers' Python; with Spark Connect, on the server"
+)
+RECIPE = 'as the manual shows under "The workers\' Python" on the page "Spark tables and clusters"'
 
 
 class WorkerError(ScenarioError):
@@ -85,25 +87,22 @@ def check_workers(  # noqa: C901
     # The check blocks until the cluster runs its tasks. So it gets a thread, while this thread reports the status,
     # passes on a cancel, and watches the master.
     session.thread(work, f"{tag} check").start()
-    state = ""
-    began_at = master_seen_at = time.monotonic()
+    state, watch, began_at = "", MasterWatch(session.master), time.monotonic()
     while not ended.wait(POLL_S):
-        now = time.monotonic()
         if is_cancelled():
             session.cancel(tag)
             continue
         # Spark Connect does not tell whether it has executors, so a slow check is taken to mean that it has none.
-        waiting = now - began_at > CHECK_S if session.connect else session.is_waiting
+        waiting = time.monotonic() - began_at > CHECK_S if session.connect else session.is_waiting
         latest = WAITING if waiting else CHECKING
         if latest != state:
             report(state := latest)
-        if session.master.startswith("spark://") and now - master_seen_at > MASTER_INTERVAL_S:
-            master_seen_at = now
-            try:
-                check_master(session.master)  # Spark would wait for it for ever
-            except ScenarioError:
-                session.cancel(tag)
-                raise
+        try:
+            if not session.connect:  # its client gives up by itself, and could not cancel the check
+                watch.check()
+        except ScenarioError:
+            session.cancel(tag)
+            raise
     if is_cancelled():
         raise Cancelled
     if errors:
@@ -178,9 +177,8 @@ def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
             for text, host_names in list(hosts_by_problem.items())[:MAX_HOSTS]
         )
         requirements = " ".join(f"'{requirement(name)}'" for name in sorted(packages_to_install))
-        raise WorkerError(
-            problem, f"Run pip install {requirements} there, or take another Python: {OTHER_PYTHON}"
-        )
+        remedy = f"Run pip install {requirements} there, or send another Python with the sweep, {RECIPE}"
+        raise WorkerError(problem, f"{remedy}. {OTHER_PYTHON}")
 
 
 def requirement(name: str) -> str:
@@ -217,7 +215,7 @@ def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> Wo
     hosts = set(re.findall(r"\((\S+) executor \w+\)", text)) or failed_hosts()
     place = f"on {_workers(hosts)}" if hosts else "on a worker"
     wanted = f"Python {sys.version_info.major}.{sys.version_info.minor}"
-    remedy = f"Install {wanted} there, and {OTHER_PYTHON}"
+    remedy = f"Send {wanted} with the sweep, {RECIPE}, or install it there. {OTHER_PYTHON}"
     if match := re.search(r'Cannot run program "([^"]*)"', text):
         return WorkerError(f"{place}, there is no Python {match[1]} that can be run", remedy)
     if match := re.search(r"Python in worker has different version\D+(\d+\.\d+)\D+(\d+\.\d+)", text):

@@ -1,5 +1,6 @@
 """Tests how the URLs of Spark masters are parsed and checked, and how Spark's errors are shown to the user."""
 
+import itertools
 import socket
 import threading
 import tomllib
@@ -11,7 +12,7 @@ from packaging.requirements import Requirement
 import ringcast
 from engine.core.errors import ScenarioError
 from spark_batch.executor import shipping
-from spark_batch.spark import launch
+from spark_batch.spark import launch, masters
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
 from spark_batch.spark.masters import addresses, check_master, is_on_this_machine
@@ -105,8 +106,8 @@ def test_the_master_check_passes_if_any_listed_address_is_reachable(closed_addre
 
 
 def test_only_local_and_loopback_standalone_masters_count_as_this_machine():
-    masters = ["local[2]", "spark://127.0.0.1:1,localhost:2", "spark://a:1", "k8s://127.0.0.1:8001", "yarn"]
-    assert list(map(is_on_this_machine, masters)) == [True, True, False, False, False]
+    urls = ["local[2]", "spark://127.0.0.1:1,localhost:2", "spark://a:1", "k8s://127.0.0.1:8001", "yarn"]
+    assert list(map(is_on_this_machine, urls)) == [True, True, False, False, False]
 
 
 @pytest.mark.parametrize(
@@ -120,7 +121,7 @@ def test_error_messages_omit_the_token_in_a_master_url(master, closed_address):
     assert "s3cret" not in reason(RuntimeError(f"cannot reach {master}"))
 
 
-def test_the_start_timeout_does_not_apply_while_a_spark_session_waits_in_the_yarn_queue(monkeypatch):
+def test_a_spark_session_that_waits_in_the_yarn_queue_is_reported(monkeypatch):
     states, ended = [], threading.Event()
 
     def start(master, conf):
@@ -133,11 +134,32 @@ def test_the_start_timeout_does_not_apply_while_a_spark_session_waits_in_the_yar
 
     monkeypatch.setattr(launch, "set_environment", lambda master: None)
     monkeypatch.setattr(launch, "start_own", start)
-    monkeypatch.setattr(sessions, "START_TIMEOUT_S", 0)
     monkeypatch.setattr(sessions, "YARN_START_S", 0)
     with pytest.raises(ScenarioError, match="Spark did not start: Application killed by the administrator"):
         sessions.connect("yarn", on_wait=on_wait)
     assert set(states) == {"waiting in the cluster's queue"}
+
+
+@pytest.mark.parametrize("scheme", ["spark", "sc"])
+def test_a_start_takes_any_time_but_fails_when_the_master_goes_away(scheme, monkeypatch):
+    ended, checks, hours = threading.Event(), [], itertools.count(0, 3600)
+    server = socket.create_server(("127.0.0.1", 0))
+
+    def check(master):
+        check_master(master)
+        checks.append(master)
+        if len(checks) == 2:
+            server.close()
+
+    monkeypatch.setattr(sessions, "_launcher", lambda master, submitted: lambda master, conf: ended.wait())
+    monkeypatch.setattr(sessions, "POLL_S", 0)
+    monkeypatch.setattr(masters, "check_master", check)
+    for module in (sessions, masters):
+        monkeypatch.setattr(module, "time", SimpleNamespace(monotonic=lambda: next(hours)))
+    with server, pytest.raises(ScenarioError, match="the master does not answer"):
+        sessions.connect(f"{scheme}://127.0.0.1:{server.getsockname()[1]}")
+    ended.set()
+    assert len(checks) == 2
 
 
 @pytest.mark.parametrize(
@@ -171,6 +193,11 @@ def test_the_package_versions_for_workers_match_pyproject_toml():
     declared = map(Requirement, project["optional-dependencies"]["spark"] + project["dependencies"])
     by_name = {one.name: one for one in declared}  # the extra limits pandas only to avoid a warning
     assert [Requirement(requirement(name)) for name in PACKAGES] == [by_name[name] for name in PACKAGES]
+
+
+def test_the_manuals_recipe_for_the_workers_python_installs_all_required_packages():
+    page = (shipping.ROOT / "docs/spark.md").read_text("utf-8")
+    assert f"pip install -c versions.txt {' '.join(PACKAGES)}\n" in page
 
 
 def test_the_package_check_refuses_a_numba_that_is_too_new_and_names_the_supported_range():
