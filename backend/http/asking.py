@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator
 from typing import Annotated
 
 from fastapi import Header, Request
-from starlette.types import Receive
 
+from backend.http.departure import disconnection
 from backend.http.services import Server
 from backend.live.hosting.slots import NOBODY, VISITOR
 from backend.live.questions.question_queue import ASKER, FINISH, Asker, busy
@@ -19,12 +19,6 @@ TOKEN, FORWARDED_VISITOR = "ringcast-token", "ringcast-visitor"
 def forwarded_headers(request: Request) -> list[tuple[str, str]]:
     """Return the headers from which a session process learns who has sent this request."""
     return [(TOKEN, request.headers.get(TOKEN, "")), (FORWARDED_VISITOR, ascii(VISITOR.get()))]
-
-
-async def disconnection(receive: Receive) -> None:
-    """Wait until the client of an HTTP request has gone. This discards any unread body."""
-    while (await receive())["type"] != "http.disconnect":
-        pass
 
 
 async def asking(

@@ -12,6 +12,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.errors import ErrorBody, Refusal
 from backend.http.asking import asking
+from backend.http.departure import CLIENT
 from backend.http.errors import answer, refusals
 from backend.http.held_bodies import HeldBodies
 from backend.http.large_answers import LargeAnswers
@@ -120,13 +121,15 @@ class Dispatcher:
         where, cost, id = self._find(scope)
         # Record the client's address and browser id in a context variable, for the code that assigns session slots.
         VISITOR.set(Visitor(networks_of(scope)[0], scope.get(BROWSER)))
+        CLIENT.set(receive if scope["type"] == "http" else None)
         if self.forward is not None and scope["type"] == "http":
             send = self.large_answers.limited(send)
         try:
             async with AsyncExitStack() as exit_stack:
                 if cost is Cost.COUNTED:
                     self.rates.take(scope)
-                if scope.get("method") == "POST":  # first, because a slow sender must not hold a turn
+                # First, because a slow sender must not hold a turn, and watching the client would discard the body.
+                if scope["type"] == "http":
                     receive = await exit_stack.enter_async_context(self.bodies.read(receive))
                 # A question waits in its session's queue. With a turn, it would delay an owner at the same address.
                 is_question = where in _OF_SESSION and scope.get("method") == "GET"

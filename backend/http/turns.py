@@ -11,6 +11,7 @@ from weakref import WeakValueDictionary
 from starlette.types import Scope
 
 from backend.errors import Refusal
+from backend.http.departure import while_wanted
 from backend.http.rate_limits import BROWSER, networks_of
 from backend.live.hosting.slots import VISITOR, Visitor
 from backend.system import awake
@@ -18,7 +19,7 @@ from backend.system import awake
 PER_VISITOR, PER_ADDRESS, IN_ALL = 2, 6, 8
 """The most `Places` that one visitor, one address and all visitors hold at a time."""
 MOST_WAITING = 500
-"""The most requests of one visitor that wait for a place. Those whose client has gone count too."""
+"""The most requests of one visitor that wait for a place."""
 RETRY_S = 5
 
 
@@ -72,23 +73,35 @@ class Turns:
 
     @asynccontextmanager
     async def turn(self, scope: Scope) -> AsyncIterator[None]:
-        """Wait until the browser, and then its address, has few enough requests in progress."""
+        """Wait until the browser, and then its address, has few enough requests in progress. Raises Refusal."""
         id = scope[BROWSER]
         browser_semaphore = self._queues.setdefault(id, PrioritySemaphore(self.per_browser))
         address_semaphore = self._queues.setdefault(
             networks_of(scope)[-1], PrioritySemaphore(self.per_address)
         )
         # The browser id is the rank. Ids sort by age, so the oldest browser is admitted first.
-        async with browser_semaphore.place(id), address_semaphore.place(id):
+        async with AsyncExitStack() as held:
+            async with while_wanted():
+                for semaphore in (browser_semaphore, address_semaphore):
+                    await held.enter_async_context(semaphore.place(id))
             yield
 
 
 class Places:
-    """Shares a few places, such as workers, among the visitors. A request waits for at most `most_s` seconds."""
+    """Shares a few places, such as workers, among the visitors.
 
-    def __init__(self, most_s: float) -> None:
-        self.most_s = most_s
-        self._all = asyncio.Semaphore(IN_ALL)
+    A request waits for at most `most_s` seconds, and only while its client is there.
+    """
+
+    def __init__(
+        self,
+        most_s: float,
+        per_visitor: int = PER_VISITOR,
+        per_address: int = PER_ADDRESS,
+        in_all: int = IN_ALL,
+    ) -> None:
+        self.most_s, self.per_visitor, self.per_address = most_s, per_visitor, per_address
+        self._all = asyncio.Semaphore(in_all)
         self._waiting: Counter[Visitor] = Counter()
         self._shares: WeakValueDictionary[Visitor | str, asyncio.Semaphore] = WeakValueDictionary()
 
@@ -98,20 +111,26 @@ class Places:
         visitor = VISITOR.get()
         if self._waiting[visitor] >= MOST_WAITING:
             raise busy_with("your earlier requests")
-        # A visitor's further requests wait at the first semaphore, so they do not lengthen the others' queues.
-        semaphores = (
-            self._shares.setdefault(visitor, asyncio.Semaphore(PER_VISITOR)),
-            self._shares.setdefault(visitor.address, asyncio.Semaphore(PER_ADDRESS)),
-            self._all,
-        )
         async with AsyncExitStack() as held:
             self._waiting[visitor] += 1
             try:
-                async with awake.timeout(self.most_s):
-                    for semaphore in semaphores:
+                async with while_wanted(), awake.timeout(self.most_s):
+                    for semaphore in self._semaphores(visitor):
                         await held.enter_async_context(semaphore)
             except TimeoutError:
                 raise busy_with("other large requests") from None
             finally:
                 self._waiting -= Counter([visitor])
             yield
+
+    def are_taken(self) -> bool:
+        """Whether the visitor of this request would have to wait for a place."""
+        return any(semaphore.locked() for semaphore in self._semaphores(VISITOR.get()))
+
+    def _semaphores(self, visitor: Visitor) -> tuple[asyncio.Semaphore, ...]:
+        # A visitor's further requests wait at the first semaphore, so they do not lengthen the others' queues.
+        return (
+            self._shares.setdefault(visitor, asyncio.Semaphore(self.per_visitor)),
+            self._shares.setdefault(visitor.address, asyncio.Semaphore(self.per_address)),
+            self._all,
+        )

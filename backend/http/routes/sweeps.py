@@ -16,6 +16,7 @@ from starlette.websockets import WebSocketDisconnect
 from backend.errors import Refusal
 from backend.http import sweep_checks
 from backend.http.browser_id import Visitor, ensure_id
+from backend.http.departure import uninterrupted
 from backend.http.downloads import Download
 from backend.http.errors import refusals
 from backend.http.route_policy import Cost, Router, Where
@@ -139,7 +140,8 @@ async def create(
     """
     sweep = await server.work.call(sweep_checks.checked, body, server.settings, most_s=CHECK_S)
     owner = ensure_id(visitor, request, response)
-    job, new = await server.jobs.submit(sweep, owner)
+    with uninterrupted():
+        job, new = await server.jobs.submit(sweep, owner)
     response.status_code = 201 if new else 200
     return server.jobs.describe(job, owner)
 

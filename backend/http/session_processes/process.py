@@ -17,7 +17,8 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from backend.http.asking import disconnection, forwarded_headers
+from backend.http.asking import forwarded_headers
+from backend.http.departure import disconnection
 from backend.http.session_processes.fork_server import start_player
 from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live.hosting.session_copies import PATIENCE
@@ -178,7 +179,7 @@ class PlayerProcess:
             return 0.0
 
     @contextmanager
-    def cpu_limit(self, most_s: float) -> Iterator[None]:
+    def cpu_limit(self, most_s: float, close_code: int = Close.GOING_AWAY) -> Iterator[None]:
         """Kill the process if it uses more CPU time during the `with` block. Other visitors' load does not count."""
 
         async def watch() -> None:
@@ -188,7 +189,8 @@ class PlayerProcess:
             deadline = self._cpu_s() + most_s
             while self._cpu_s() <= deadline:
                 await asyncio.sleep(CPU_CHECK_S)
-            self.end(f"{self.subject} needs more than {most_s:g} s of CPU time, so the server has ended it")
+            fault = f"{self.subject} needs more than {most_s:g} s of CPU time, so the server has ended it"
+            self.end(fault, close_code)
 
         watcher = asyncio.create_task(watch())
         try:
@@ -200,7 +202,7 @@ class PlayerProcess:
         """Kill the process. Its viewers get `fault` as the reason, with this close code."""
         if not (self.fault or self.task.done()):
             self.fault, self._close_code = fault, close_code
-            # The operator or the owner has asked for `Close.ENDED`, so it is no error.
+            # `Close.ENDED` is intended, as when the operator or the owner has asked for it, so it is no error.
             level = logging.INFO if close_code == Close.ENDED else logging.ERROR
             log.log(level, "session process %s was killed: %s", self.pid, fault)
             self._process.kill()

@@ -11,6 +11,7 @@ from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.errors import Problem, Refusal
+from backend.http.departure import while_wanted
 from backend.http.errors import answer
 from backend.http.route_policy import Where
 from backend.http.session_processes.process import Ended, PlayerProcess, say_bye
@@ -216,7 +217,12 @@ class Players(SessionHost[PlayerProcess]):
         """Reserve a session slot and forward a request for a new session to a free process, which then hosts it."""
         await request.body()  # a slow sender must not hold a session slot
         async with self._slot(copy) as process:
-            response = await process.request(request)
+            try:
+                async with while_wanted():
+                    response = await process.request(request)
+            except Refusal:
+                process.end("nobody waits for this session", Close.ENDED)
+                raise
             if response.status_code == 201:
                 self._admit(json.loads(bytes(response.body))["id"], process)
             elif copy:  # its priority cannot be raised again for another session
