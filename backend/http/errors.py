@@ -2,6 +2,7 @@
 
 import logging
 import secrets
+import sqlite3
 from typing import Any
 
 from fastapi import FastAPI, Request
@@ -11,6 +12,8 @@ from starlette.exceptions import HTTPException
 
 from backend.catalogue.file_formats import RefusedFile
 from backend.errors import ErrorBody, Problem, Refusal
+from backend.storage.store import RETRY_S
+from backend.system.outputs import is_disk_full
 from engine.core.errors import ScenarioError, shown
 from engine.documents import code
 from engine.documents.wording import path_of
@@ -35,7 +38,7 @@ REASONS = {
     413: "The body is too big.",
     421: "The request names a host that is not this server.",
     429: "Too many requests from this browser or address: try again after `Retry-After` seconds.",
-    503: "The server is busy or not ready: try again after `Retry-After` seconds.",
+    503: "The server is busy or not ready, or its disk is full: try again after `Retry-After` seconds.",
 }
 
 
@@ -89,6 +92,19 @@ MESSAGES = {
 }
 
 
+def _cannot_store(request: Request, error: Exception) -> JSONResponse | None:
+    """Return the response if a full disk or the state of the database has caused the error."""
+    of_database = isinstance(error, sqlite3.OperationalError)
+    if is_disk_full(error) or (of_database and request.app.state.ringcast.store.lacks_room(error)):
+        message, allowed = "the server's disk is full", "another attempt when there is room"
+    elif of_database:
+        message, allowed = f"the server cannot use its database: {error}", "another attempt later"
+    else:
+        return None
+    log.error("%s %s failed: %s", request.method, request.url.path, error)
+    return answer(503, Problem(path="disk", value="", allowed=allowed, message=message), RETRY_S)
+
+
 def install(app: FastAPI) -> None:
     """Register the exception handlers that give every error the same form, and keep tracebacks in the log."""
 
@@ -121,7 +137,9 @@ def install(app: FastAPI) -> None:
 
     @app.exception_handler(Exception)
     async def _unexpected(request: Request, error: Exception) -> JSONResponse:
-        """Answer 422 if a plug-in caused the error. Otherwise log it, and answer 500 with its reference number."""
+        """Answer 503 for a failed write, and 422 for a plug-in's mistake. Log any other error, and answer 500."""
+        if response := _cannot_store(request, error):
+            return response
         if mistake := plugin_mistake(error):
             return answer(422, Problem(**mistake.as_dict()))
         number = secrets.token_hex(4)

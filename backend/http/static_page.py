@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from backend.settings import ROOT, built
+from backend.system.outputs import replacing
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 
@@ -72,9 +73,9 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
         }
     _claim(out, output_paths)
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
-    (out / "ringcast.html").write_text(page, "utf-8")
+    _write_whole(out / "ringcast.html", page.encode())
     # A static host may name no encoding, so the file begins with a byte order mark.
-    (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8-sig")
+    _write_whole(out / "python" / "LICENSES.txt", document["licences"].encode("utf-8-sig"))
     if site is not None:
         document["docs"] = "docs/index.html"
         if (out / "docs").resolve() != site.resolve():
@@ -89,8 +90,11 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
         asset["url"] = _write(out, name if name == WASM else f"{Path(name).stem}.bin", content)
         asset["bytes"] = len(content)
     page = joined[: embedded.start()] + _in_script(document) + joined[embedded.end() :]
-    for name in ("index", ENGINE_VERSION):
-        (out / f"{name}.html").write_text(page, "utf-8")
+    for name in (
+        ENGINE_VERSION,
+        "index",
+    ):  # last, because its time tells the server that the folder is up to date
+        _write_whole(out / f"{name}.html", page.encode())
 
 
 def _claim(out: Path, names: set[str]) -> None:
@@ -105,10 +109,7 @@ def _claim(out: Path, names: set[str]) -> None:
                 "--out", str(out / name), allowed, "this would overwrite a file that Ringcast did not write"
             )
     out.mkdir(parents=True, exist_ok=True)
-    # The list is written under a temporary name, so that an interruption cannot leave half of it.
-    temporary = marker.with_name(f"{MARK}.part")
-    temporary.write_text("".join(f"{name}\n" for name in sorted(our_files | names)), "utf-8")
-    temporary.replace(marker)
+    _write_whole(marker, "".join(f"{name}\n" for name in sorted(our_files | names)).encode())
 
 
 def _written_by_2_0(out: Path) -> set[str]:
@@ -133,8 +134,14 @@ def _content(url: str) -> bytes:
 def _write(out: Path, name: str, content: bytes) -> str:
     """Write an asset, and return its relative URL, which changes with the content."""
     path = f"python/{ENGINE_VERSION}/{name}"
-    (out / path).write_bytes(content)
+    _write_whole(out / path, content)
     return f"{path}?{hashlib.sha256(content).hexdigest()[:8]}"
+
+
+def _write_whole(path: Path, content: bytes) -> None:
+    """Write a file so that neither a full disk nor an interruption can leave half of it."""
+    with replacing(path) as part:
+        part.write_bytes(content)
 
 
 def _in_script(value: object) -> str:

@@ -3,14 +3,13 @@
 import os
 import shutil
 import sys
-import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryFile
 from typing import TextIO
 
-from backend.system.outputs import FILE, is_stream, refusing
+from backend.system.outputs import FILE, is_stream, refusing, replacing
 from engine.control_characters import guarded
 from engine.core.errors import ScenarioError
 
@@ -68,11 +67,5 @@ def open_output(name: str) -> Iterator[TextIO]:
                 yield text
             unnamed.seek(0)
             # The caller has written everything. A copy in the target's folder can be renamed atomically.
-            part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
-            try:
-                with part.open("wb") as file:
-                    shutil.copyfileobj(unnamed, file)
-                part.replace(target)
-            finally:
-                with suppress(OSError):
-                    part.unlink(missing_ok=True)
+            with replacing(target) as part, part.open("wb") as file:
+                shutil.copyfileobj(unnamed, file)

@@ -32,11 +32,14 @@ BEING_DELETED = re.compile(re.escape(DELETED) + r"[0-9a-f]{16}(-\d+)*")
 
 def make(root: Path, id: str, sweep: Sweep) -> None:
     """Make the folder of a sweep, unless it exists. Only a new folder gets the sweep's goal. Raises OSError."""
+    is_new = not (root / id).exists()
     try:
         if (folder := Folder(root / id)).claim(sweep):
             keep_goal(folder, sweep.goal)
-    except ScenarioError as error:
-        raise OSError(f"{root / id}: {error.problem}") from None
+    except (OSError, ScenarioError) as error:
+        if is_new:  # the next attempt would take a half-made folder for a complete folder
+            shutil.rmtree(root / id, ignore_errors=True)
+        raise OSError(f"{root / id} cannot be made: {error}") from None
 
 
 def make_for(root: Path, id: str, submission: Submission) -> None:

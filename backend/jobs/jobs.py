@@ -238,10 +238,7 @@ class Jobs:
         try:
             await self.work.call(folders.make_for, self.root, id, sweep)
             await self._in_thread(self._database, self._table.save, job.entry)
-        except (OSError, sqlite3.Error) as error:
-            self.all.pop(id, None)
-            raise Refusal(503, "disk", str(self.root), "room on the disk", str(error), retry_s=60) from None
-        except Exception:  # such as a busy server
+        except Exception:  # such as a busy server or a full disk
             self.all.pop(id, None)
             raise
         if smaller_sweep:

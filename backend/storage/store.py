@@ -129,12 +129,17 @@ class Store:
         """Open the database, or fall back to read-only access if the disk is full."""
         try:
             return open_database(self.path, TABLES, check=self._is_ours, spare=SPARE)
-        except sqlite3.OperationalError:
-            if shutil.disk_usage(self.path.parent).free > FULL_DISK_BYTES:
+        except sqlite3.OperationalError as error:
+            if not self.lacks_room(error):
                 raise
             log.error("the disk of %s is full: nothing is saved until there is room", self.path)
             self._read_only = True
             return open_on_full_disk(self.path, TABLES)
+
+    def lacks_room(self, error: Exception) -> bool:
+        """Whether a full disk has caused the error. SQLite reports some such errors only as I/O errors."""
+        is_full = getattr(error, "sqlite_errorcode", None) == sqlite3.SQLITE_FULL
+        return is_full or shutil.disk_usage(self.path.parent).free <= FULL_DISK_BYTES
 
     def _open_for_writing(self) -> None:
         """Replace a read-only connection, under the lock. Raises sqlite3.OperationalError if there is still no room."""
@@ -293,29 +298,24 @@ class Store:
     def keep_link(self, fragment: str, most_bytes: float) -> str:
         """Store a share link's fragment as a short link, and return its name, which is a hash of the content.
 
-        Raises Refusal if all links would be larger than `most_bytes`, or the disk is full.
+        Raises Refusal if all links would be larger than `most_bytes`, and sqlite3.Error.
         """
         fragment = share_link.normal(fragment)
         name = share_link.content_id(fragment)
-        try:
-            with self._transaction() as db:
-                # A link that is stored already only gets a fresh timestamp. Otherwise it is inserted, if the quota allows.
-                update = db.execute("UPDATE links SET opened = ? WHERE hash = ?", (self.clock(), name))
-                if not update.rowcount:
-                    if self._links_bytes is None:
-                        query = "SELECT coalesce(sum(length(fragment)), 0) FROM links"
-                        self._links_bytes = int(db.execute(query).fetchone()[0])
-                    if self._links_bytes + len(fragment) > most_bytes:
-                        raise sqlite3.OperationalError("all short links together would be too large")
-                    db.execute("INSERT INTO links VALUES (?,?,?)", (name, fragment, self.clock()))
-                    self._links_bytes += len(fragment)
-        except sqlite3.OperationalError as error:
-            log.error("a short link could not be kept: %s", error)
-            message, allowed = (
-                "this server has no room for more short links",
-                "the long link, which works everywhere",
-            )
-            raise Refusal(503, "link", len(fragment), allowed, message, retry_s=3_600) from None
+        with self._transaction() as db:
+            # A link that is stored already only gets a fresh timestamp. Otherwise it is inserted, if the quota allows.
+            if db.execute("UPDATE links SET opened = ? WHERE hash = ?", (self.clock(), name)).rowcount:
+                return name
+            if self._links_bytes is None:
+                query = "SELECT coalesce(sum(length(fragment)), 0) FROM links"
+                self._links_bytes = int(db.execute(query).fetchone()[0])
+            if self._links_bytes + len(fragment) > most_bytes:
+                message = "this server has no room for more short links"
+                log.error(message)
+                allowed = "the long link, which works everywhere"
+                raise Refusal(503, "link", len(fragment), allowed, message, retry_s=3_600)
+            db.execute("INSERT INTO links VALUES (?,?,?)", (name, fragment, self.clock()))
+            self._links_bytes += len(fragment)
         return name
 
     def open_link(self, name: str) -> str | None:

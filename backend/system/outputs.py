@@ -5,9 +5,10 @@ Every option that names an output has `output_file` or `output_folder` as its `t
 
 import errno
 import os
+import uuid
 from argparse import ArgumentTypeError
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryFile
 
@@ -65,6 +66,25 @@ def refusing(name: str, allowed: str) -> Iterator[None]:
         yield
     except OSError as error:
         raise ScenarioError("file", name, allowed, os.strerror(error.errno or 0).lower()) from None
+
+
+@contextmanager
+def replacing(target: Path) -> Iterator[Path]:
+    """Yield a temporary path, whose file replaces `target` in one step unless the block fails."""
+    part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
+    try:
+        yield part
+        part.replace(target)
+    finally:
+        with suppress(OSError):
+            part.unlink(missing_ok=True)
+
+
+def is_disk_full(error: BaseException | None) -> bool:
+    """Whether a write to a full disk has raised this error, or an error that this error replaces."""
+    if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
+        return True
+    return error is not None and is_disk_full(error.__context__)
 
 
 def _examine_file(path: Path) -> None:

@@ -1,11 +1,13 @@
 """Calls a function in a worker process, and carries its result or its error back to the server."""
 
+import errno
 import pickle
 import traceback
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from backend.errors import Problem, Refusal
+from backend.system.outputs import is_disk_full
 from backend.system.work import next_part
 from engine.core.errors import ScenarioError
 from engine.registry import plugin_mistake
@@ -28,6 +30,8 @@ def carry_out(call: bytes) -> bytes:
 
 def _for_server(error: Exception) -> Exception:
     """Return an error that can be pickled, and that gives the same response as this error."""
+    if is_disk_full(error):  # pickle would drop the error's context
+        return OSError(errno.ENOSPC, str(error))
     if isinstance(error, Refusal | DamagedFile | OSError | ModuleNotFoundError):  # the server acts on these
         return error
     if mistake := error if isinstance(error, ScenarioError) else plugin_mistake(error):
