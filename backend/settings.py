@@ -98,7 +98,9 @@ class Settings(BaseModel):
         False, description="whether each session runs in its own process; `ringcast serve` sets it"
     )
     session_mb: float = Field(
-        2_000.0, ge=200, description="megabytes of memory that the process of a session, or a worker, may use"
+        2_000.0,
+        ge=200,
+        description="megabytes of memory that the process of a session, a worker, or a run of a sweep may use",
     )
     step_s: float = Field(
         20.0, gt=0, description="the time limit for one simulation step of a session, in seconds"
