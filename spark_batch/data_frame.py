@@ -10,7 +10,6 @@ import atexit
 import os
 import shutil
 import tempfile
-import threading
 import warnings
 from contextlib import suppress
 from typing import TYPE_CHECKING
@@ -138,25 +137,10 @@ def session_or_default(spark: SparkSession | None) -> Session:
 
 
 def _play(job: Job) -> None:
-    """Run the job and wait for it. It runs in another thread, which has its own Spark tags. Ctrl-C cancels the job."""
-    errors, ended = list[BaseException](), threading.Event()
-
-    def work() -> None:
-        try:
-            job.play()
-        except BaseException as error:
-            errors.append(error)
-        finally:
-            ended.set()
-
-    job.session.thread(work, job.tag).start()
+    """Run the job until it ends or Ctrl-C cancels it. Raises: ScenarioError, and RuntimeError for any other failure."""
     try:
-        while not ended.wait(0.2):  # on Windows, Ctrl-C does not interrupt a wait
-            pass
-    except KeyboardInterrupt:
-        job.cancel()
+        job.play_until_ctrl_c()
+    except ScenarioError:
         raise
-    if errors and isinstance(errors[0], ScenarioError):
-        raise errors[0]
-    if errors:
-        raise RuntimeError(f"The sweep failed. {reason(errors[0])}") from errors[0]
+    except Exception as error:
+        raise RuntimeError(f"The sweep failed. {reason(error)}") from error

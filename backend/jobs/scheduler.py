@@ -15,7 +15,7 @@ import asyncio
 import logging
 import shutil
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from backend.jobs import worker_process
@@ -49,6 +49,7 @@ class Scheduler:
         self.closing = False
         self.blocked = False  # the batch process of another server still uses the folder
         self.wake = asyncio.Event()
+        self.on_stop: Callable[[SweepJob], None] = lambda job: None  # it was cancelled, or has failed
         self.worker = WorkerProcess(
             command or worker_process.command_of(), settings.master, root, self._on_message, self._on_exit
         )
@@ -85,6 +86,9 @@ class Scheduler:
         job.entry.state, job.entry.reason = state, reason
         if state != "running":
             job.stop_reason, job.cancelling = None, False
+        if state in ("cancelled", "failed"):
+            job.entry.summary_version += 1  # its statistics now come from its rows
+            self.on_stop(job)
         job.unsaved = True
         job.notify()
         self.notify_queue()
@@ -239,7 +243,8 @@ class Scheduler:
         sweep, self._sweep_to_load = self._sweep_to_load, None
         if sweep is not None and sweep.code not in self._loaded:
             self._loaded.add(sweep.code)
-            self.worker.send_json(b'{"do":"warm","sweep":%b}' % sweep.text)
+            order = b'{"do":"warm","memory_mb":%f,"sweep":%b}' % (self.settings.session_mb, sweep.text)
+            self.worker.send_json(order)
 
     def _start_jobs(self) -> None:
         """Send queued jobs to the batch process in order, up to the limit. A job that has seen a crash runs alone."""
@@ -254,7 +259,12 @@ class Scheduler:
                 return  # later jobs do not overtake
             job.started_at = time.monotonic()
             self.set_state(job, "running")
-            self.worker.send(do="run", job=job.entry.id, out=str(self.root / job.entry.id))
+            self.worker.send(
+                do="run",
+                job=job.entry.id,
+                out=str(self.root / job.entry.id),
+                memory_mb=self.settings.session_mb,
+            )
             running.append(job)
 
     def _check_process(self, running: list[SweepJob], now: float) -> None:

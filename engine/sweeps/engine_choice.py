@@ -58,7 +58,7 @@ def compiling_pays(sweep: Sweep, run: int) -> bool:
     runs_per_sample = sweep.runs * len(alike) / count / len(samples)
     events = 0.0
     for sample in samples:
-        with suppress(ScenarioError, ProtocolBug):  # such a run fails at once
+        with suppress(ScenarioError, ProtocolBug, MemoryError):  # such a run fails at once
             events += runs_per_sample * _events(sweep, sample)
         if events > COMPILING_EVENTS:
             return True  # without setting up more runs, which is slow for large networks

@@ -136,7 +136,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
         extend_folder(folder, sweep)
         keep_goal(folder, sweep.goal)
-        job.play()
+        job.play_until_ctrl_c()
     except KeyboardInterrupt:
         bar.close()
         sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder}\n")

@@ -7,6 +7,8 @@ Input, on standard input; its end means stop:
     {"do": "warm", "sweep": DOCUMENT}           load the code of a sweep that may come; no answer
     {"do": "stop"}
 
+"run" and "warm" may also have "memory_mb", the megabytes that a single run may use.
+
 Output, on standard output:
 
     {"is": "waiting", "reason": text}                           no session yet: the cluster's queue; every second
@@ -35,7 +37,7 @@ from spark_batch.commands.json_lines import reserve_stdout, write_line
 from spark_batch.driver.job import Job
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.summary import rehearse
-from spark_batch.executor.worker_state import load_cached_code, parse_sweep
+from spark_batch.executor.worker_state import parse_sweep
 from spark_batch.spark.errors import Cancelled, reason, without_tokens
 from spark_batch.spark.session import Session, connect
 
@@ -64,38 +66,35 @@ class Worker:
                 action, job_name = command["do"], str(command.get("job", ""))
                 out = str(command["out"]) if action == "run" else ""
                 document = json.dumps(command["sweep"]) if action == "warm" else ""
+                memory_mb = float(command["memory_mb"]) if "memory_mb" in command else None
             except ValueError, LookupError, TypeError:
                 _log(f"not understood: {line[:200]}")
                 continue
             if action == "stop":
                 break
             if action == "run":
-                self._start(job_name, Path(out))
+                self._start(job_name, Path(out), memory_mb)
             elif action == "cancel":
                 self._cancel(job_name)
             elif action == "warm":
-                self.warm_up(document)
+                self.warm_up(document, memory_mb)
         for job_name in list(self._jobs):
             self._cancel(job_name)
         for thread in self._threads:
             thread.join(10.0)
 
-    def warm_up(self, document: str = "") -> None:
+    def warm_up(self, document: str = "", memory_mb: float | None = None) -> None:
         """Load code in the background, so that the next sweep starts sooner. It may never start, so nothing is compiled."""
 
         def work() -> None:
-            """Preload code on the workers and, for a given sweep, on the driver too."""
             with suppress(Exception):  # the sweep will report the same error
-                sweep = parse_sweep(document) if document else None
-                # The driver needs the code too, because it tries some runs before it plans the chunks.
-                if sweep is None or load_cached_code(sweep):
-                    self.session.warm_up(document)
-                if sweep is not None and not self._jobs:
-                    rehearse(self.session, sweep)
+                self.session.warm_up(document, memory_mb)
+                if document and not self._jobs:
+                    rehearse(self.session, parse_sweep(document))
 
         self.session.thread(work, "warm up").start()
 
-    def _start(self, name: str, out: Path) -> None:
+    def _start(self, name: str, out: Path, memory_mb: float | None) -> None:
         """Start a job for the sweep in the folder `out`, unless a job with this name is running."""
         with self._jobs_lock:
             if name in self._jobs:
@@ -107,6 +106,7 @@ class Worker:
                 name,
                 reporter.update,
                 lambda: self.send(**{"is": "summary", "job": name}),
+                memory_mb,
             )
             self._jobs[name] = job
         thread = self.session.thread(lambda: self._play(name, job, reporter), f"job {name}")

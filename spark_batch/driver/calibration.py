@@ -1,7 +1,6 @@
-"""Times a few runs from all over a sweep before it starts, to compile the code and to choose the size of the chunks."""
+"""Chooses a few runs from all over a sweep to be timed before it starts, and the size of the chunks from their times."""
 
 import time
-from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from statistics import fmean
@@ -9,16 +8,14 @@ from statistics import fmean
 from engine.compiled.permission import NotCompiled, compiling_is
 from engine.sweeps import Plan, Sweep
 from engine.sweeps.run_time import sample_runs
-from spark_batch.executor.play import Player
+from spark_batch.executor.trial import time_runs
 from spark_batch.executor.worker_state import is_all_compiled, load_cached_code, load_code
 
 CHUNK_S = 6.0
 """Duration of an ordinary chunk: Spark's overhead is small, and little is lost when a worker dies."""
 FIRST_CHUNK_S = 0.2
 """Duration of each of the first chunks, which are short so that results come soon."""
-CALIBRATION_S = 0.2
-LONG_RUN_S = 20.0
-"""A first run that takes longer than this is itself slow, because loading code never takes so long."""
+TRIED_RUNS = 9
 MAX_CHUNK_RUNS = 50_000
 SAMPLE_S = 1.2
 """The time for which a rough estimate simulates."""
@@ -45,34 +42,9 @@ def spread_out(runs: int, count: int) -> list[int]:
     return sorted({k * (runs - 1) // (count - 1) for k in range(count)})
 
 
-def calibrate(
-    sweep: Sweep,
-    on_progress: Callable[[str], None] = lambda text: None,
-    cancelled: Callable[[], bool] = lambda: False,
-    instead: Callable[[int], int] = lambda run: run,
-) -> Calibration:
-    """Time the first run, the last run and some runs between them, for about a quarter of a second in total.
-
-    The sweep's code is compiled first if necessary. `on_progress` gets a description of each step.
-    `instead` replaces a run that need not be simulated by a run that must be.
-    """
-    load_code(sweep, lambda title: on_progress(f"compiling {title}"))
-    on_progress("trying some runs")
-    player, seconds = Player(sweep), list[float]()
-    first, *others = dict.fromkeys(map(instead, spread_out(sweep.runs, 9)))
-    begin = time.perf_counter()
-    player.row(first)  # this also loads the remaining code, so its time counts only if the run is long
-    if (duration := time.perf_counter() - begin) > LONG_RUN_S:
-        return Calibration((duration,))
-    begin = time.perf_counter()
-    # Time both ends before the runs between them, because the time may be up after a few runs.
-    for run in [first, *others[-1:], *others[:-1]]:
-        run_begin = time.perf_counter()
-        player.row(run)
-        seconds.append(time.perf_counter() - run_begin)
-        if time.perf_counter() - begin > CALIBRATION_S or cancelled():
-            break
-    return Calibration(tuple(seconds))
+def calibrate(sweep: Sweep) -> Calibration:
+    """Time some runs in this process. The sweep's code is compiled first if necessary."""
+    return Calibration(tuple(time_runs(load_code(sweep), spread_out(sweep.runs, TRIED_RUNS))))
 
 
 def foresee(sweep: Sweep) -> Calibration:

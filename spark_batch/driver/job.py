@@ -4,17 +4,21 @@ The driver never holds the list of all runs. Chunks (ranges of runs) follow from
 them in waves, and the driver writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never
 simulated again, so a resumed sweep has the same rows as an uninterrupted sweep. A job owns its folder while it runs, and
 first repairs what is damaged there.
+
+Trial runs and compiling are Spark tasks too, because a worker is a process that can be ended and limited. The driver's own
+steps are short, and look for a cancel after each file.
 """
 
 import json
 import shutil
+import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from math import ceil, inf
-from typing import TypeVar
+from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, sources
@@ -23,14 +27,14 @@ from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import SOURCES_FILE
 from engine.sweeps.rows import disk_bytes
 from spark_batch.driver import repair
-from spark_batch.driver.calibration import calibrate, plan_for
+from spark_batch.driver.calibration import TRIED_RUNS, Calibration, plan_for, spread_out
 from spark_batch.driver.earlier_rows import EarlierRows
 from spark_batch.driver.progress import ChunkCounter, Progress
 from spark_batch.driver.summary import Summaries
 from spark_batch.driver.waves import Waves
 from spark_batch.executor import shipping, tasks
 from spark_batch.spark.errors import Cancelled
-from spark_batch.spark.session import WAITING, Session
+from spark_batch.spark.session import WAITING, Session, spark_name
 from spark_batch.spark.worker_check import check_workers
 from spark_batch.store.ownership import Ownership, owned
 
@@ -41,14 +45,14 @@ Until the first summary, the web UI draws the runs as they finish.
 """
 SPARE_BYTES = 50_000_000
 """The free space that a sweep needs besides its estimated rows."""
-T = TypeVar("T")
+TRYING = "trying some runs"
 
 
 class Job:
     """Runs the sweep that a folder's sweep.json describes, and writes the results into that folder.
 
     `on_progress` and `on_summary` are called from threads of the job. Passing `on_summary` means that somebody is waiting
-    for the first statistics, so they take precedence over the runs.
+    for the first statistics, so they take precedence over the runs. A run that needs more than `memory_mb` fails.
     """
 
     def __init__(
@@ -58,7 +62,9 @@ class Job:
         name: str,
         on_progress: Callable[[Progress], None] = lambda progress: None,
         on_summary: Callable[[], None] | None = None,
+        memory_mb: float | None = None,
     ) -> None:
+        self._memory_mb = memory_mb
         self.session, self.folder, self.tag = session, folder, f"ringcast {name}"
         self._on_progress, self._on_summary = on_progress, on_summary or (lambda: None)
         self.is_watched = on_summary is not None
@@ -68,7 +74,7 @@ class Job:
     def cancel(self) -> None:
         """Cancel the job and wait until it has ended. `play` then raises Cancelled."""
         self._cancelled.set()
-        while not self._ended.wait(0.2):
+        while not self._ended.wait(0.05):
             self.session.cancel(self.tag)
 
     def _report(self, progress: Progress) -> None:
@@ -90,8 +96,11 @@ class Job:
         try:
             sweep, origin = self.folder.sweep(), self.folder.origin
             self._report(Progress(0, 0, sweep.runs, doing="starting"))
-            with owned(self.folder, "job") as ownership:
-                self._play(sweep, origin, ownership)
+            with (
+                owned(self.folder, "job") as ownership,
+                tempfile.NamedTemporaryFile(prefix="ringcast-job-") as lifeline,
+            ):
+                self._play(sweep, origin, ownership, lifeline.name)
         except Exception:
             # Cancelling makes Spark raise errors of its own, which are not failures.
             if self._cancelled.is_set():
@@ -100,11 +109,33 @@ class Job:
         finally:
             self._ended.set()
 
-    def _play(self, sweep: Sweep, origin: str, ownership: Ownership) -> None:
+    def play_until_ctrl_c(self) -> None:
+        """Like `play`, but cancel the job on Ctrl-C. The job runs in another thread, which has its own Spark tags."""
+        errors, ended = list[BaseException](), threading.Event()
+
+        def work() -> None:
+            try:
+                self.play()
+            except BaseException as error:
+                errors.append(error)
+            finally:
+                ended.set()
+
+        self.session.thread(work, self.tag).start()
+        try:
+            while not ended.wait(0.2):  # on Windows, Ctrl-C does not interrupt a wait
+                pass
+        except KeyboardInterrupt:
+            self.cancel()
+            raise
+        if errors:
+            raise errors[0]
+
+    def _play(self, sweep: Sweep, origin: str, ownership: Ownership, lifeline: str) -> None:
         """Repair the folder, divide the runs into chunks, simulate the missing chunks, and write the final summary.
 
         `origin` holds the hashes of sweep.json, which each chunk stores. `ownership` is the lock on the folder; it is
-        checked before each write, because it can be lost.
+        checked before each write, because it can be lost. The job's workers end when the file `lifeline` vanishes.
         """
         self.folder.begin()
         stored_chunks = repair.survey(self.folder, self._stop_if_cancelled)
@@ -125,16 +156,13 @@ class Job:
         check_workers(
             self.session, self.tag, self._report_step, self._cancelled.is_set, sweep_name=sweep.name
         )
+        # Workers on other machines need a copy of Ringcast's code.
+        program = None if self.session.local else self._pack_program(sweep)
         # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
         run_s = inf
         if plan is None:
-            run_s = self._in_thread(
-                lambda: (
-                    calibrate(
-                        sweep, self._report_step, self._cancelled.is_set, earlier_rows.new_run_like
-                    ).mean
-                )
-            )
+            runs = list(map(earlier_rows.new_run_like, spread_out(sweep.runs, TRIED_RUNS)))
+            run_s = self._try_runs(sweep, runs, program, lifeline).mean
             plan = plan_for(sweep, run_s, self.session.slots)
             ownership.check()
             self.folder.write_plan(plan)
@@ -143,12 +171,16 @@ class Job:
         counter = ChunkCounter(
             self.folder, plan, found=repair.remove_unusable(self.folder, plan, stored_chunks)
         )
-        summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
+        summaries = Summaries(self.session, sweep, self.folder, plan, self.tag, self._stop_if_cancelled)
         if counter.done < sweep.runs:
-            # Workers on other machines need a copy of Ringcast's code.
-            program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
-            with Waves(self.session, sweep, plan, self.tag, program, origin, earlier_rows) as waves:
-                self._play_missing(sweep, waves, summaries, counter, ownership, run_s)
+            with Waves(
+                self.session, sweep, plan, self.tag, program, origin, earlier_rows, lifeline, self._memory_mb
+            ) as waves:
+                try:
+                    self._play_missing(sweep, waves, summaries, counter, ownership, run_s)
+                except Exception:
+                    self._on_progress(counter.progress())  # chunks may have arrived since the last report
+                    raise
         self._report(counter.progress("summarising"))
         ownership.check()
         summaries.write_final(counter.done, counter.failed)
@@ -175,7 +207,7 @@ class Job:
     ) -> None:
         """Simulate the missing chunks, the small ones first, and report progress until they are done.
 
-        run_s: the duration of a run on the driver, or infinity if it was not measured.
+        run_s: the duration of a trial run, or infinity if it was not measured.
         """
 
         def store(number: int, data: bytes) -> None:
@@ -218,24 +250,29 @@ class Job:
         self._report_step("packing the program, compiling it where that is new")
         return tasks.ship(json.dumps(sweep.plain))
 
-    def _in_thread(self, work: Callable[[], T]) -> T:
-        """Do work that may take long, such as compiling, in a thread, so that a cancel takes effect at once."""
-        results, errors = list[T](), list[BaseException]()
+    def _try_runs(
+        self, sweep: Sweep, runs: list[int], program: shipping.Program | None, lifeline: str
+    ) -> Calibration:
+        """Let a worker compile the sweep's code where necessary, and time some of these runs."""
 
-        def attempt() -> None:
-            try:
-                results.append(work())
-            except BaseException as error:
-                errors.append(error)
-
-        thread = threading.Thread(target=attempt, name="preparation", daemon=True)
-        thread.start()
-        while thread.is_alive():
-            thread.join(0.1)
+        def in_worker(step: str, argument: object) -> Any:
+            task = tasks.trial_task(
+                step, json.dumps(sweep.plain), program, lifeline, argument, self._memory_mb
+            )
+            task.__name__ = title = spark_name("trial runs", sweep.name)
             self._stop_if_cancelled()
-        if errors:
-            raise errors[0]
-        return results[0]
+            [(result,)] = self.session.run_tagged(
+                self.tag, lambda: self.session.collect(task, 1, tasks.TRIAL_SCHEMA), title=title
+            )
+            return json.loads(result)
+
+        self._report_step(TRYING)
+        titles = list[str]()
+        while sweep.method != "interpreted" and (title := in_worker("load_announced", titles)):
+            titles.append(title)
+            self._report_step(f"compiling {title}")
+        self._report_step(TRYING)
+        return Calibration(tuple(in_worker("time_runs", runs)))
 
     def _missing(self, sweep: Sweep, counter: ChunkCounter) -> Iterator[int]:
         """Return the numbers of the unfinished chunks, in the order in which they are simulated."""

@@ -92,9 +92,18 @@ def rehearse(session: Session, sweep: Sweep) -> pa.Table:
 
 
 class Summaries:
-    """Computes the summaries of one sweep."""
+    """Computes the summaries of one sweep. `poll` is called for each chunk that is read, and may raise to stop."""
 
-    def __init__(self, session: Session, sweep: Sweep, folder: Folder, plan: Plan, tag: str) -> None:
+    def __init__(
+        self,
+        session: Session,
+        sweep: Sweep,
+        folder: Folder,
+        plan: Plan,
+        tag: str,
+        poll: Callable[[], None] = lambda: None,
+    ) -> None:
+        self._poll = poll
         self.session, self.sweep, self.folder, self.plan, self._tag = session, sweep, folder, plan, tag
         self.metrics, self._points = list(sweep.metrics), min(MAX_POINTS, sweep.points)
         self._problems = dict[int, Problems]()  # of the chunks that have been read, by their first run
@@ -123,6 +132,7 @@ class Summaries:
         chunk_numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
         column_names = ["run", "point", "seed", *axis_columns(self.sweep).values(), *self.metrics]
         for table in read_runs(self.folder, filter(finished.__contains__, chunk_numbers), self.plan):
+            self._poll()
             if (first_run := table["run"][0].as_py()) not in self._problems:  # a chunk is read many times
                 counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
                 self._reaches.add(table.select(counts).to_pydict())

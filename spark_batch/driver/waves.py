@@ -49,7 +49,7 @@ class Waves:
     """Simulates chunks of one sweep on Spark. `program` is None if the workers have Ringcast installed.
 
     Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
-    `earlier` has the runs that an extended sweep need not simulate.
+    `earlier` has the runs that an extended sweep need not simulate. For the other arguments, see `tasks.rows_task`.
     """
 
     def __init__(
@@ -61,11 +61,13 @@ class Waves:
         program: Program | None,
         origin: str = "",
         earlier: EarlierRows | None = None,
+        lifeline: str = "",
+        memory_mb: float | None = None,
     ) -> None:
         self._session, self._plan, self._tag, self._earlier = session, plan, tag, earlier
         self._title = spark_name("runs", sweep.name)
         self._chunk_bytes = plan.size * run_bytes(sweep)
-        self._task = tasks.rows_task(json.dumps(sweep.plain), program, origin)
+        self._task = tasks.rows_task(json.dumps(sweep.plain), program, origin, lifeline, memory_mb)
         self._sent = ExitStack()
 
     def __enter__(self) -> Self:

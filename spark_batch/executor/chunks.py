@@ -14,7 +14,7 @@ from engine.sweeps.damage import CHECKSUM_KEY, PLACEHOLDER, matches_checksum, wi
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.origin import ORIGIN_KEY
 from engine.sweeps.rows import row_columns
-from spark_batch.executor.play import Player
+from spark_batch.executor.limited import LimitedPlayer
 
 TYPES = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
 NEVER_NULL = ("run", "point", "seed")
@@ -41,10 +41,12 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
     return pa.Table.from_pydict(columns, schema=schema.with_metadata({FAILED: str(failed)}))
 
 
-def play_runs(sweep: Sweep, first: int, end: int, earlier: bytes = b"") -> pa.Table:
+def play_runs(
+    sweep: Sweep, first: int, end: int, earlier: bytes = b"", memory_mb: float | None = None
+) -> pa.Table:
     """Return the rows of the runs `first` to `end` - 1. Simulate the runs that the Parquet file `earlier` lacks."""
     rows = pq.ParquetFile(pa.BufferReader(earlier)).read(use_threads=False).to_pylist() if earlier else []
-    earlier_rows, player = {row["run"]: row for row in rows}, Player(sweep)
+    earlier_rows, player = {row["run"]: row for row in rows}, LimitedPlayer(sweep, memory_mb)
     return to_table(sweep, (earlier_rows.get(run) or player.row(run) for run in range(first, end)))
 
 

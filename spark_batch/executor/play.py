@@ -19,6 +19,7 @@ from spark_batch.executor.worker_state import load_by_run
 
 Row = dict[str, Any]
 NO_RESULT: Row = {"digest": None, "events": None, "end_s": None}
+NO_MEMORY = "the run needs too much memory"
 
 
 class TimedOut(Exception):
@@ -45,6 +46,8 @@ class Player:
             return self._play_on_engine(run, read)
         except TimedOut:
             return NO_RESULT | {"error": f"timeout_s: not done within {self.sweep.timeout_s:g} s"}
+        except MemoryError:
+            return NO_RESULT | {"error": NO_MEMORY}
         except NotCompiled:  # the caller has refused to compile
             raise
         except ScenarioError as error:

@@ -20,6 +20,7 @@ import sys
 import tempfile
 import zipfile
 import zlib
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import blake2b
@@ -29,13 +30,19 @@ ROOT = Path(__file__).resolve().parents[2]
 PACKAGES = ("engine", "ringcast", "spark_batch")
 ZIP_TIME = (2020, 1, 1, 0, 0, 0)
 PYC_HEADER = 16
+POLL_S = 0.1
 COMPILE = """
 import json, sys
+from contextlib import suppress
 from engine.compiled import cache
+from spark_batch.executor.memory import COMPILER_MB, limit_growth
 from spark_batch.executor.plugins import adopt
 from spark_batch.executor.worker_state import load_code, parse_sweep
 adopt(sys.stdin.readline().strip())
-load_code(parse_sweep(sys.stdin.read()))
+if mb := json.loads(sys.argv[1]):
+    limit_growth(mb + COMPILER_MB)
+with suppress(MemoryError):  # the workers compile what is missing
+    load_code(parse_sweep(sys.stdin.read()))
 print("\\n" + json.dumps(sorted(map(str, cache.used))))
 """
 
@@ -64,10 +71,13 @@ def _zip(base: Path, folders: tuple[str, ...] = (".",)) -> bytes:
     return out.getvalue()
 
 
-def program_for(document: str) -> Program:
+def program_for(
+    document: str, poll: Callable[[], None] = lambda: None, memory_mb: float | None = None
+) -> Program:
     """Pack the sources and the compiled code that a sweep document needs, compiling it if necessary.
 
-    For an empty `document`, pack only the sources.
+    For an empty `document`, pack only the sources. `poll` may raise to end the compiling. `memory_mb` limits the
+    runs that are set up for it.
     """
     from engine.compiled.location import home
     from spark_batch.executor.plugins import failure_cause, pack
@@ -79,18 +89,31 @@ def program_for(document: str) -> Program:
     # Load the code in a separate process that runs the unpacked sources, as a worker will. Its last line of output
     # lists the folders of compiled code that it has used.
     env = {"PYTHONPATH": str(folder), "PYTHONUTF8": "1", "RINGCAST_CACHE": str(home().resolve())}
-    process = subprocess.run(
-        [sys.executable, "-c", COMPILE],
-        input=f"{pack(document)}\n{document}".encode(),
-        env=os.environ | env,
-        cwd=folder,
-        capture_output=True,
-        check=False,
-    )
+    command = [sys.executable, "-c", COMPILE, json.dumps(memory_mb)]
+    process = _run(command, f"{pack(document)}\n{document}".encode(), os.environ | env, folder, poll)
     if process.returncode:
         raise RuntimeError(f"the code for the workers cannot be loaded: {failure_cause(process)}")
     cache_folders = map(Path, json.loads(process.stdout.splitlines()[-1]))
     return Program(sources, {cache_folder.name: _zip(cache_folder) for cache_folder in cache_folders})
+
+
+def _run(
+    command: list[str], data: bytes, env: dict[str, str], folder: Path, poll: Callable[[], None]
+) -> subprocess.CompletedProcess[bytes]:
+    """Run a command in the folder with `data` as its input, and kill it if `poll` raises."""
+    pipe = subprocess.PIPE
+    with tempfile.TemporaryFile() as given:
+        given.write(data)
+        given.seek(0)
+        with subprocess.Popen(command, stdin=given, stdout=pipe, stderr=pipe, env=env, cwd=folder) as process:
+            try:
+                while True:
+                    with suppress(subprocess.TimeoutExpired):
+                        out, errors = process.communicate(timeout=POLL_S)
+                        return subprocess.CompletedProcess(command, process.returncode, out, errors)
+                    poll()
+            finally:
+                process.kill()
 
 
 def unpack(sources: bytes) -> Path:

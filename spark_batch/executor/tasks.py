@@ -12,24 +12,32 @@ from spark_batch.executor.plugins import pack
 from spark_batch.executor.shipping import Program, install, program_for
 
 ROWS_SCHEMA = "chunk long, parquet binary"
+TRIAL_SCHEMA = "result string"
 Task = Callable[[Iterator[Any]], Iterator[Any]]
 """A function for mapInArrow."""
 
 
-def ship(document: str) -> Program:
+def ship(document: str, poll: Callable[[], None] = lambda: None, memory_mb: float | None = None) -> Program:
     """Return the packed program for a sweep document, and make Spark pickle this module and `shipping` by value."""
     from pyspark import cloudpickle
 
     for name in (__name__, install.__module__):
         cloudpickle.register_pickle_by_value(sys.modules[name])  # type: ignore[no-untyped-call]
-    return program_for(document)
+    return program_for(document, poll, memory_mb)
 
 
-def rows_task(document: str, program: Program | None, origin: str = "") -> Callable[..., Task]:
+def rows_task(
+    document: str,
+    program: Program | None,
+    origin: str = "",
+    lifeline: str = "",
+    memory_mb: float | None = None,
+) -> Callable[..., Task]:
     """Return a factory for tasks that simulate chunks of a sweep, each chunk given as (number, first run, end).
 
     A task takes indices into its chunks, and yields a row of ROWS_SCHEMA for each chunk. `program` is None if the workers
     have Ringcast installed. The sweep's plug-ins travel with the task. For `origin`, see `Folder.origin`.
+    The worker ends when the file `lifeline` vanishes, and `memory_mb` limits each run.
     """
     plugins = pack(document)
 
@@ -44,15 +52,18 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
             import pyarrow as pa
 
             from spark_batch.executor.chunks import play_runs, to_parquet
+            from spark_batch.executor.lifeline import ended_without
             from spark_batch.executor.plugins import adopt
-            from spark_batch.executor.worker_state import load_in_worker
+            from spark_batch.executor.worker_state import load_in_worker, parse_sweep
 
             adopt(plugins)
             for batch in batches:
                 for index in batch.column(0).to_pylist():
                     number, first, end = chunks[index]
-                    sweep = load_in_worker(document)
-                    table = play_runs(sweep, first, end, earlier[index] if earlier else b"")
+                    with ended_without(lifeline):
+                        # With a limit, a child process simulates, and loads the code that it needs.
+                        sweep = load_in_worker(document) if memory_mb is None else parse_sweep(document)
+                        table = play_runs(sweep, first, end, earlier[index] if earlier else b"", memory_mb)
                     yield pa.RecordBatch.from_pydict(
                         {"chunk": [number], "parquet": [to_parquet(table, origin)]}
                     )
@@ -60,6 +71,31 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
         return run
 
     return task
+
+
+def trial_task(step: str, document: str, program: Program | None, lifeline: str, *arguments: Any) -> Task:
+    """Return a task that calls the function `step` of `trial` with the sweep and the arguments, and yields its result."""
+    plugins = pack(document)
+
+    def run(batches: Iterator[Any]) -> Iterator[Any]:
+        if program is not None:
+            install(program)
+        import json
+
+        import pyarrow as pa
+
+        from spark_batch.executor import trial
+        from spark_batch.executor.lifeline import ended_without
+        from spark_batch.executor.plugins import adopt
+        from spark_batch.executor.worker_state import parse_sweep
+
+        adopt(plugins)
+        for _ in batches:
+            with ended_without(lifeline):
+                result = getattr(trial, step)(parse_sweep(document), *arguments)
+            yield pa.record_batch({"result": [json.dumps(result)]})
+
+    return run
 
 
 def table_task(table: str, document: str, program: Program | None, runs: Sequence[int] | None) -> Task:
@@ -86,10 +122,11 @@ def table_task(table: str, document: str, program: Program | None, runs: Sequenc
     return run
 
 
-def warm_up_task(document: str) -> Task:
+def warm_up_task(document: str, memory_mb: float | None = None) -> Task:
     """Return a task that only preloads the modules of other tasks, on workers that have Ringcast installed.
 
-    Unless `document` is empty, the task also loads the compiled code of that sweep.
+    Unless `document` is empty, the task also loads the cached code of that sweep. The sweep may never start,
+    so nothing is compiled.
     """
     plugins = pack(document)
 
@@ -102,12 +139,13 @@ def warm_up_task(document: str) -> Task:
 
             from spark_batch.executor.chunks import to_parquet
             from spark_batch.executor.plugins import adopt
-            from spark_batch.executor.worker_state import load_in_worker
+            from spark_batch.executor.trial import load_announced
+            from spark_batch.executor.worker_state import parse_sweep
 
             to_parquet(pa.table({"run": [0]}))  # pyarrow imports pandas for its first table
             if document:
                 adopt(plugins)
-                load_in_worker(document)
+                load_announced(parse_sweep(document), [], memory_mb)
         yield from batches
 
     return run

@@ -15,6 +15,7 @@ from engine.sweeps.static_runs import play_routes
 KERNELS = "static kernels"
 
 _loaded: set[str] = set()
+_frozen: set[str] = set()
 
 
 @lru_cache(8)
@@ -77,9 +78,9 @@ def load_in_worker(document: str) -> Sweep:
     New code is frozen, so that these collections skip it. That also keeps all other objects for ever, so it must not
     happen in a driver, which may be the user's program.
     """
-    loaded_before = len(_loaded)
     sweep = load_code(parse_sweep(document))
-    if len(_loaded) > loaded_before:
+    if _loaded != _frozen:
+        _frozen.update(_loaded)
         gc.collect()
         gc.freeze()
     return sweep

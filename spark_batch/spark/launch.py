@@ -28,6 +28,7 @@ DEFAULTS = {
     "spark.scheduler.mode": "FAIR",
     "spark.executorEnv.PYTHONSAFEPATH": "1",  # an engine.py in the working folder must not hide our package
     "spark.python.worker.reuse": "true",
+    "spark.python.task.killTimeout": "0",  # a cancelled run does not end by itself
     "spark.task.maxFailures": str(MAX_TRIES),
     "spark.sql.adaptive.enabled": "false",
     "spark.sql.shuffle.partitions": "4",

@@ -187,10 +187,10 @@ class Session:
             self.spark.conf.set("spark.sql.codegen.factoryMode", "FALLBACK" if compiled else "NO_CODEGEN")
             self.spark.conf.set("spark.sql.codegen.wholeStage", "true" if compiled else "false")
 
-    def warm_up(self, document: str = "") -> None:
+    def warm_up(self, document: str = "", memory_mb: float | None = None) -> None:
         """Preload code, so that the next sweep starts sooner.
 
-        The workers load Ringcast's modules, and the compiled code for the sweep `document`. If `document` is empty, Spark
+        The workers load Ringcast's modules, and the cached code for the sweep `document`. If `document` is empty, Spark
         also computes the statistics of a dummy row, which loads its own code for statistics.
         """
         import pyarrow as pa
@@ -199,7 +199,7 @@ class Session:
         from spark_batch.spark.statistics import by_point
 
         self.compile_queries(False)
-        self.collect(warm_up_task(document), self.slots, "id long")
+        self.collect(warm_up_task(document, memory_mb), self.slots, "id long")
         if not document:
             row = pa.table({"run": [0], "point": [0], "error": [""], "metric_of_none": [1.0]})
             rows = self.spark.createDataFrame(row).coalesce(1)

@@ -37,8 +37,8 @@ def main(file, where):
 
     rows_task, play_wave = tasks.rows_task, waves.Waves._play_wave
 
-    def gated_rows_task(document, program, origin):
-        make = rows_task(document, program, origin)
+    def gated_rows_task(*arguments):
+        make = rows_task(*arguments)
 
         def task(chunks):
             def run(batches):

@@ -10,6 +10,7 @@ import pytest
 
 from engine.sweeps import Sweep
 from spark_batch.driver import calibration
+from spark_batch.executor import trial
 from spark_batch.executor.worker_state import load_code
 from tests.spark_batch.support import BASE, sweep
 
@@ -22,7 +23,7 @@ def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.
     now, played = 0.0, list[int]()
 
     class Player:
-        def __init__(self, of: Sweep) -> None:
+        def __init__(self, of: Sweep, memory_mb: None) -> None:
             assert of.runs == 48
 
         def row(self, run: int) -> None:
@@ -30,9 +31,10 @@ def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.
             now += takes[min(len(played), len(takes) - 1)]
             played.append(run)
 
-    monkeypatch.setattr(calibration, "Player", Player)
-    monkeypatch.setattr(calibration, "load_code", lambda of, on_compile: of)
-    monkeypatch.setattr(calibration, "time", SimpleNamespace(perf_counter=lambda: now))
+    monkeypatch.setattr(trial, "LimitedPlayer", Player)
+    monkeypatch.setattr(calibration, "load_code", lambda of: of)
+    monkeypatch.setattr(trial, "needed_code", lambda of: {})
+    monkeypatch.setattr(trial, "time", SimpleNamespace(perf_counter=lambda: now))
     return calibration.calibrate(sweep()), played
 
 

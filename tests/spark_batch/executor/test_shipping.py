@@ -68,7 +68,7 @@ def test_missing_or_damaged_code_files_on_a_worker_are_restored(tmp_path, patter
 
 
 def test_no_class_in_a_task_has_annotations_that_spark_4_0_cannot_send(monkeypatch):
-    monkeypatch.setattr(tasks, "program_for", lambda document: shipping.Program(b"", {}))
+    monkeypatch.setattr(tasks, "program_for", lambda *_: shipping.Program(b"", {}))
     copied = []
 
     class Pickler(cloudpickle.Pickler):
@@ -89,8 +89,8 @@ def test_no_class_in_a_task_has_annotations_that_spark_4_0_cannot_send(monkeypat
 def test_large_task_code_is_broadcast_once_for_all_spark_jobs_of_a_sweep(session, monkeypatch):
     padding, rows_task = os.urandom(2_000_000), tasks.rows_task
 
-    def padded(document, program, origin):
-        make = rows_task(document, program, origin)
+    def padded(*arguments):
+        make = rows_task(*arguments)
         return lambda chunks: lambda batches: make(chunks)(batches) if padding else None
 
     monkeypatch.setattr(tasks, "rows_task", padded)
