@@ -1,6 +1,8 @@
 """Enforces the server's limits on the size of a sweep, the number of sweeps, and their disk space."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from itertools import product
 from typing import Any
 
 from backend.errors import Refusal
@@ -9,7 +11,9 @@ from backend.system.extras import missing
 from backend.system.platforms import spark_problem
 from engine.core.errors import ScenarioError
 from engine.networks.node_count import node_count
+from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
+from engine.sweeps.axes import Axis
 from engine.sweeps.pair_limit import check_pairs
 
 
@@ -20,15 +24,34 @@ def load_within_limits(document: Mapping[str, Any], settings: Settings) -> Sweep
         allowed = f"at most {settings.max_sweep_runs:,} runs on this server: fewer values or repetitions"
         raise ScenarioError("axes", sweep.runs, allowed, "too many runs")
     check_pairs(sweep)
-    # The network size may vary between runs. Only the first and the last run are checked, as a sample.
-    for run in (0, sweep.runs - 1):
-        check_nodes(sweep.as_written(run), settings)
+    for digits in product(*map(_sizing_values, sweep.axes)):
+        check_nodes(sweep.as_written(sweep.point_of(digits) * sweep.repetitions), settings)
     return sweep
+
+
+def _sizing_values(axis: Axis) -> Sequence[int]:
+    """Return the indices of those values of an axis that may give the largest network."""
+    if not axis.changes("topology", "clients"):
+        return [0]
+    column, *zipped = axis.columns
+    if zipped or column.type not in ("int64", "double") or column.labels is not None:
+        return range(axis.size)
+    # No number in a topology lowers its size by rising. A range may be very long, and has its maximum at an end.
+    return [max(range(axis.size) if column.steps.values else (0, axis.size - 1), key=column.at)]
 
 
 def check_nodes(document: Mapping[str, Any], settings: Settings) -> None:
     """Raises ScenarioError if the network of a scenario is too large for this server."""
-    nodes = node_count(document["topology"])
+    nodes = 0
+    with suppress(
+        ScenarioError, AttributeError, TypeError, ValueError
+    ):  # an invalid run fails with its own error
+        clients = document.get("clients")
+        stated, stated_clients = node_count(document["topology"]), int((clients or {}).get("count") or 0)
+        nodes = stated + stated_clients
+        # A built-in network does not state its size, and neither do clients that are placed at chosen routers.
+        if nodes <= settings.max_nodes and (not stated or (clients and not stated_clients)):
+            nodes = load_scenario(document).network(drawn=False).n
     if nodes > settings.max_nodes:
         allowed = f"at most {settings.max_nodes:,} nodes on this server"
         raise ScenarioError("base.topology", nodes, allowed, "too many nodes")
