@@ -169,4 +169,6 @@ def _read_export(path: Path) -> tuple[Sweep, pa.Table]:
     document = (table.schema.metadata or {}).get(b"sweep")
     if document is None or "run" not in table.column_names:
         raise ScenarioError("path", name, ALLOWED, "this file holds no sweep document")
+    if partial := table.schema.metadata.get(b"partial"):
+        warnings.warn(partial.decode(errors="replace"), stacklevel=5)
     return load_sweep(document, name, checked=True), table.sort_by("run")

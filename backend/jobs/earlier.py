@@ -3,9 +3,9 @@
 This is the second half of the door `engine.sweeps.earlier`, whose records say what each format lacks. It is apart from the
 first half because reading rows needs Arrow. Arrow is in the extra `spark` and loads slowly, so functions import it late.
 
-Nobody continues a sweep of another version, so the summary of an unfinished sweep would lag behind its rows for ever. It is
-computed from the rows instead. The rows also give the unhealed runs, the worst runs, the reach and the total energy that a
-summary lacks. The incomparable points follow from the document, and the standings by metric from the other standings.
+The summary of a stopped sweep, of any version, would lag behind its rows for ever. It is computed from the rows instead.
+The rows also give the unhealed runs, the worst runs, the reach and the total energy that a summary lacks. The incomparable
+points follow from the document, and the standings by metric from the other standings.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from backend.jobs.row_statistics import StoredRows
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.columns import AXIS_PREFIX, axis_columns
+from engine.sweeps.damage import checksum
 from engine.sweeps.earlier.definition_warnings import OF_DELIVERIES, format_warning
 from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_written_by
 from engine.sweeps.earlier.stored_metrics import with_stored_metrics
@@ -72,7 +73,7 @@ def read_columns(
 
 def stored_rows(folder: Folder, plan: Plan | None = None) -> StoredRows:
     """Return the rows of a folder of any format. With `plan`, each chunk must hold the runs of the plan."""
-    return StoredRows(folder, plan, read_columns, folder.format.unjudged_protocols)
+    return StoredRows(folder, plan, read_table, folder.format.unjudged_protocols)
 
 
 def current_rows(sweep: Sweep, table: pa.Table) -> tuple[Sweep, pa.Table]:
@@ -173,9 +174,23 @@ def _can_read_rows() -> bool:
     return find_spec("pyarrow") is not None
 
 
-def is_abandoned(folder: Folder) -> bool:
-    """Whether another engine version left the sweep unfinished, so that its statistics come from the rows."""
-    return not folder.done and folder.outdated and _can_read_rows()
+def summary_lags(folder: Folder, *, running: bool = False) -> bool:
+    """Whether an unfinished sweep's statistics come from its rows, because summary.json may lack finished runs.
+
+    The job of a `running` sweep renews that file, but knows only the chunks, and not the earlier rows of a grown sweep.
+    """
+    if folder.done or not (folder.local and _can_read_rows()):
+        return False
+    if folder.outdated or extension.earlier_files(folder):
+        return True
+    return not running and next(folder.chunks(), None) is not None
+
+
+def rows_version(folder: Folder) -> str:
+    """Return a text that changes whenever the finished runs in a local folder do."""
+    names = sorted([*folder.names("rows"), *extension.earlier_files(folder)])
+    # A sweep that is deleted and started again may divide its runs differently.
+    return checksum(repr((names, (folder.path / "sweep.json").stat().st_mtime_ns)).encode())
 
 
 def _planned_rows(folder: Folder) -> StoredRows:
@@ -185,8 +200,8 @@ def _planned_rows(folder: Folder) -> StoredRows:
 
 
 @lru_cache(maxsize=16)
-def _summary_of_rows(path: Path) -> str:
-    """Compute a folder's summary from its rows, which never change. It is cached as JSON, which takes less memory."""
+def _summary_of_rows(path: Path, version: str) -> str:
+    """Compute a folder's summary from its rows. It is cached by their `rows_version`, as JSON, which takes less memory."""
     return json.dumps(_planned_rows(Folder(path)).summary())
 
 
@@ -228,7 +243,7 @@ def _with_total_energy(folder: Folder, summary: dict[str, Any]) -> dict[str, Any
     with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged file
         if TOTAL not in folder.sweep().metrics:
             return summary
-        of_rows = json.loads(_summary_of_rows(folder.path))
+        of_rows = json.loads(_summary_of_rows(folder.path, rows_version(folder)))
         if of_rows["runs_done"] == summary.get("runs_done"):
             for point, found in zip(points, of_rows["points"], strict=True):
                 point["metrics"][TOTAL] = found["metrics"][TOTAL]
@@ -251,13 +266,17 @@ def _with_named_warnings(folder: Folder, summary: dict[str, Any]) -> dict[str, A
 
 
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
-    """Yield the statistics of every parameter combination of a sweep that another engine version left unfinished."""
+    """Yield the statistics of every parameter combination of a sweep, computed from its rows."""
     return _planned_rows(folder).points()
 
 
-def current_summary(folder: Folder) -> dict[str, Any] | None:
+def current_summary(folder: Folder, *, running: bool = False) -> dict[str, Any] | None:
     """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
-    summary = _with_statistics(folder)
+    summary: dict[str, Any] | None
+    if summary_lags(folder, running=running):
+        summary = {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path, rows_version(folder)))}
+    else:
+        summary = _stored_summary(folder)
     if summary is None or ("incomparable" in summary and not folder.format.lacks_metric_standings):
         return summary
     summary = summary | {"points": [with_metric_standings(x, x["metrics"]) for x in summary["points"]]}
@@ -270,11 +289,8 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
     return summary
 
 
-def _with_statistics(folder: Folder) -> dict[str, Any] | None:
-    """Return the latest summary, with all that its format lacks and its rows can tell. Raises DamagedFile."""
-    # If another engine version left the sweep unfinished, its summary file may lag behind the stored rows.
-    if is_abandoned(folder):
-        return _with_reach(folder, {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))})
+def _stored_summary(folder: Folder) -> dict[str, Any] | None:
+    """Return summary.json, with all that its format lacks and its rows can tell. Raises DamagedFile."""
     if (summary := folder.read_summary()) is None:
         return None
     stored = folder.format

@@ -10,7 +10,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
-from backend.jobs.earlier import current_summary, has_old_summary, is_abandoned
+from backend.jobs.earlier import current_summary, has_old_summary, rows_version, summary_lags
 from backend.jobs.submission import Submission
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
@@ -162,8 +162,7 @@ def _entry_of(path: Path) -> Entry | None:
         entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
         return entry
     with suppress(OSError, ScenarioError):  # reading the results will report the error
-        # If another engine version left the sweep unfinished, its summary may lag behind, so it is computed from the rows.
-        if is_abandoned(folder):
+        if summary_lags(folder):
             summary = current_summary(folder) or {}
     entry.failed = int(summary.get("runs_failed", 0))
     if not folder.done:
@@ -185,12 +184,11 @@ def megabytes(root: Path) -> tuple[float, float]:
     return used / MB, shutil.disk_usage(root).free / MB
 
 
-def read_summary(root: Path, id: str) -> bytes | None:
+def read_summary(root: Path, id: str, running: bool = False) -> bytes | None:
     """Return a sweep's latest summary as JSON in the current format, or None if there is none yet. Raises DamagedFile."""
     folder = Folder(root / id)
-    # If another engine version left the sweep unfinished, its summary is computed from the stored rows.
-    if is_abandoned(folder):
-        return _converted_summary(folder.path, None)
+    if summary_lags(folder, running=running):
+        return _converted_summary(folder.path, rows_version(folder))
     try:
         data = folder.read_summary_file("summary.json")
     except FileNotFoundError:
@@ -201,21 +199,20 @@ def read_summary(root: Path, id: str) -> bytes | None:
     return data
 
 
-def summary_to_send(root: Path, id: str) -> bytes | Path | None:
+def summary_to_send(root: Path, id: str, running: bool = False) -> bytes | Path | None:
     """Like `read_summary`, but return the path of the file instead if it can be sent as it is."""
-    folder, data = Folder(root / id), read_summary(root, id)
-    return (
-        data
-        if data is None or is_abandoned(folder) or has_old_summary(folder)
-        else root / id / "summary.json"
-    )
+    folder = Folder(root / id)
+    # Ask first, because a sweep may finish meanwhile.
+    is_computed = summary_lags(folder, running=running) or has_old_summary(folder)
+    data = read_summary(root, id, running)
+    return data if data is None or is_computed else folder.summary
 
 
 @lru_cache(maxsize=16)
-def _converted_summary(path: Path, digest: str | None) -> bytes:
-    """Return the summary of an old sweep as JSON in the current format. Raises DamagedFile.
+def _converted_summary(path: Path, digest: str) -> bytes:
+    """Return the summary of an old or unfinished sweep as JSON in the current format. Raises DamagedFile.
 
-    `digest`, the checksum of summary.json, is only a cache key, so that each content is converted once.
+    `digest`, which identifies summary.json or the rows, is only a cache key, so that each content is converted once.
     """
     return json.dumps(current_summary(Folder(path)), ensure_ascii=False).encode()
 

@@ -13,12 +13,13 @@ import time
 from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, contextmanager, suppress
+from contextvars import Context
 from datetime import UTC, datetime
 from itertools import chain, count
 from typing import Any, TypeVar
 
 from backend.errors import Refusal
-from backend.jobs import folders
+from backend.jobs import folders, results
 from backend.jobs.job import SweepJob
 from backend.jobs.limits import check_disk, check_queue, check_spark, check_sweeps
 from backend.jobs.scheduler import Scheduler
@@ -28,6 +29,7 @@ from backend.jobs.table import Entry, Table
 from backend.settings import Settings
 from backend.storage.store import Store
 from backend.system.work import OverLimit, Work
+from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_printable
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.versions import other_engine
@@ -48,6 +50,8 @@ class Jobs:
         self.root = settings.data / "sweeps"
         self.all: dict[str, SweepJob] = {}
         self.scheduler = Scheduler(settings, self.root, self.all, command)
+        self.scheduler.on_stop = self._recount
+        self._counting = set[asyncio.Task[None]]()
         self.closing = False
         self.work = Work()
         self._table = Table(store)
@@ -99,6 +103,24 @@ class Jobs:
             except Exception as error:  # the next iteration may succeed
                 log.error("scheduling the sweeps failed", exc_info=error)
 
+    def _recount(self, job: SweepJob) -> None:
+        """Count a stopped job's runs in its folder, because a batch process that is killed cannot report its last runs."""
+
+        async def count_runs() -> None:
+            # Reading the results will report any of these errors.
+            with suppress(OSError, ScenarioError, Refusal, OverLimit, ImportError):
+                counted = await self.work.call(results.counts, self.root, job.entry.id)
+                if job.entry.state in ("cancelled", "failed"):
+                    job.entry.done, job.entry.failed = counted
+                    job.unsaved = True
+
+        if not job.has_folder:
+            return
+        # The task outlives the request that has stopped the job, so it gets none of its context.
+        task = asyncio.create_task(count_runs(), context=Context())
+        self._counting.add(task)
+        task.add_done_callback(self._counting.discard)
+
     async def close(self) -> None:
         """End the batch process. Its jobs go back to the queue, for the next server."""
         if self.closing:
@@ -107,6 +129,8 @@ class Jobs:
         if self._task is not None:
             self._task.cancel()
         await self.scheduler.close()
+        for task in self._counting:
+            task.cancel()
         for job in self.all.values():
             job.notify()
         await self._save()
@@ -243,9 +267,10 @@ class Jobs:
             raise
         if smaller_sweep:
             with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
-                finished = smaller_sweep.done
+                finished, failed = smaller_sweep.done, smaller_sweep.failed
                 if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id):
-                    job.kept_runs = finished
+                    job.kept_runs = job.entry.done = finished
+                    job.entry.failed = failed
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)

@@ -64,25 +64,6 @@ def rows(path: Source) -> Iterator[dict[str, Any]]:
         yield from batch.to_pylist()
 
 
-def may_have_values(path: Source, column: str) -> bool:
-    """Whether a column of a chunk may have values, according to the file's metadata."""
-    metadata = pq.ParquetFile(path).metadata
-    for group_index in range(metadata.num_row_groups):
-        group = metadata.row_group(group_index)
-        for column_index in range(group.num_columns):
-            column_metadata = group.column(column_index)
-            if column_metadata.path_in_schema == column:
-                statistics = column_metadata.statistics
-                # The column is certainly empty in this row group only if its statistics count every row as null.
-                if (
-                    statistics is None
-                    or not statistics.has_null_count
-                    or statistics.null_count < group.num_rows
-                ):
-                    return True
-    return False
-
-
 def _row_groups(chunks: Iterable[pa.Table], schema: pa.Schema) -> Iterator[pa.Table]:
     """The rows of all chunks in order, in tables of about GROUP_ROWS."""
     tables: list[pa.Table] = []
@@ -102,13 +83,13 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
 def as_csv(
     chunks: Iterable[pa.Table],
     columns: dict[str, RowType],
-    warning: str | None = None,
-    into: str = "warnings",
+    notes: dict[str, str] | None = None,
 ) -> Iterator[bytes]:
-    """Stream the rows of these chunks as CSV with a header. `warning` is added to the column `into` of every row."""
-    if warning and into not in columns:
-        chunks = (chunk.append_column(into, pa.nulls(chunk.num_rows)) for chunk in chunks)
-        columns = columns | {into: "string"}
+    """Stream the rows of these chunks as CSV with a header. `notes` has texts to add to every row, by column."""
+    notes = notes or {}
+    added = [name for name in notes if name not in columns]
+    chunks = (_with_nulls(chunk, added) for chunk in chunks)
+    columns = columns | dict.fromkeys(added, "string")
     schema = _schema(columns)
     out = io.BytesIO()
     # A writer that gets no rows writes only the header.
@@ -117,11 +98,17 @@ def as_csv(
     yield out.getvalue()
     for table in _row_groups(chunks, schema):
         out, escaped = io.BytesIO(), _without_formulas(table)
-        if warning:
-            texts = pc.coalesce(pc.binary_join_element_wise(escaped[into], warning, " "), warning)
+        for into, note in notes.items():
+            texts = pc.coalesce(pc.binary_join_element_wise(escaped[into], note, " "), note)
             escaped = escaped.set_column(schema.names.index(into), into, texts)
         pa_csv.write_csv(escaped, out, pa_csv.WriteOptions(include_header=False))
         yield out.getvalue()
+
+
+def _with_nulls(table: pa.Table, columns: list[str]) -> pa.Table:
+    for name in columns:
+        table = table.append_column(name, pa.nulls(table.num_rows))
+    return table
 
 
 def _without_formulas(table: pa.Table) -> pa.Table:
@@ -154,10 +141,10 @@ class _Buffer(io.RawIOBase):
 
 
 def as_parquet(
-    chunks: Iterable[pa.Table], columns: dict[str, RowType], document: bytes, plugins: bytes = b""
+    chunks: Iterable[pa.Table], columns: dict[str, RowType], metadata: dict[str, bytes]
 ) -> Iterator[bytes]:
-    """Stream the rows of these chunks as one Parquet file, with the metadata `sweep` (the document) and `plugins`."""
-    schema = _schema(columns).with_metadata({"sweep": document} | ({"plugins": plugins} if plugins else {}))
+    """Stream the rows of these chunks as one Parquet file, with those of the metadata that are not empty."""
+    schema = _schema(columns).with_metadata({name: value for name, value in metadata.items() if value})
     buffer = _Buffer()
     # Each row group is sent as soon as it is written. Closing the writer adds the file's footer, which is sent last.
     with pq.ParquetWriter(buffer, schema) as writer:

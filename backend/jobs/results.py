@@ -1,14 +1,15 @@
 """Reads single runs, failures and exports from the result folder of a sweep. Call these functions in workers.
 
 Chunks are numbered in the order of their runs, and the plan gives the runs of each chunk, so no search is necessary.
+A grown sweep also has earlier rows until it is complete. They are merged with its chunks in memory.
 """
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from backend.errors import Refusal
 from backend.jobs import folders
@@ -17,9 +18,9 @@ from backend.jobs.earlier import (
     all_points,
     corrected,
     current_summary,
-    is_abandoned,
     read_columns,
     read_table,
+    summary_lags,
 )
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
@@ -28,16 +29,20 @@ from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
 from engine.scenario.scenario import dump
-from engine.sweeps import Folder, Plan, sources
+from engine.sweeps import Folder, Plan, extension, sources
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
+from engine.sweeps.problems import unfinished
 from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
 from engine.sweeps.stored_goal import read_goal
 from engine.sweeps.warnings import titled_text
+
+if TYPE_CHECKING:
+    import pyarrow as pa
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -68,10 +73,37 @@ def _plan(folder: Folder, *, begun: bool) -> Plan | None:
     return plan
 
 
+def _grown_rows(folder: Folder, columns: Sequence[str]) -> pa.Table | None:
+    """Return these columns of all finished runs if the folder has earlier rows, and None if its chunks have them all."""
+    if not extension.earlier_files(folder):
+        return None
+    from backend.jobs.grown_rows import merged_rows
+
+    return merged_rows(folder, folders.sweep_of(folder.path.parent, folder.path.name), columns, read_table)
+
+
+def _finished_rows(folder: Folder, columns: Sequence[str]) -> Iterator[pa.Table]:
+    """Yield these columns of all finished runs, in their order. Raises DamagedFile."""
+    from backend.jobs import parquet
+
+    if (grown := _grown_rows(folder, columns)) is not None:
+        yield grown
+        return
+    plan, numbers = finished_chunks(folder)
+    for number in numbers:
+        yield read_table(parquet.chunk(folder, plan, number), columns)
+
+
+def counts(root: Path, id: str) -> tuple[int, int]:
+    """Count the finished runs, and the failed runs among them. Raises DamagedFile."""
+    errors = [table["error"] for table in _finished_rows(Folder(root / id), ["error"])]
+    return sum(map(len, errors)), sum(len(column) - column.null_count for column in errors)
+
+
 # --- dots
 
 
-def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
+def dots(root: Path, id: str, metric: str, limit: int, running: bool = False) -> SweepDots:
     """Return a metric's values in about `limit` runs from all over the sweep, to be drawn as dots in a chart.
 
     The sample is evenly spaced, and adds median and worst runs. Raises ScenarioError if the metric was not measured.
@@ -81,8 +113,17 @@ def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
         raise ScenarioError(
             "metric", metric, one_of(metric, list(sweep.metrics)), "not measured in this sweep"
         )
+    from backend.jobs import parquet
+
+    answer, names = SweepDots(run=[], point=[], seed=[], value=[], of=0), ["run", "point", "seed", metric]
+    notable_runs = _notable_runs(folder, metric, limit, running=running)
+    if (grown := _grown_rows(folder, names)) is not None:
+        answer.of, wanted = grown.num_rows, set(notable_runs)
+        notable = {index for index, run in enumerate(grown["run"].to_pylist()) if run in wanted}
+        if indices := sorted(_spread_out({0: answer.of}, limit)[0] | notable):
+            _add_dots(answer, grown.take(indices).to_pydict())
+        return answer
     plan, chunks = finished_chunks(folder)
-    answer = SweepDots(run=[], point=[], seed=[], value=[], of=0)
     if plan is None:
         return answer
     # The runs are stored in chunk files. `plan.chunk` gives the range of run numbers in a chunk.
@@ -90,13 +131,14 @@ def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
     answer.of = sum(rows_per_chunk.values())
     # This maps each chunk's number to the indices of the rows to read from it.
     chosen_rows = _spread_out(rows_per_chunk, limit)
-    for run in _notable_runs(folder, metric, limit):
+    for run in notable_runs:
         chunk_number = plan.chunk_of(run)
         # Add the run if its chunk is finished, unless that would open more than MAX_FILES files.
         if chunk_number in rows_per_chunk and (chunk_number in chosen_rows or len(chosen_rows) < MAX_FILES):
             chosen_rows[chunk_number].add(run - plan.chunk(chunk_number)[0])
     for chunk_number in sorted(chosen_rows):
-        _add_dots(answer, folder, plan, chunk_number, metric, sorted(chosen_rows[chunk_number]))
+        source = parquet.chunk(folder, plan, chunk_number)
+        _add_dots(answer, read_columns(source, names, sorted(chosen_rows[chunk_number])))
     return answer
 
 
@@ -121,9 +163,9 @@ def _spread_out(sizes: dict[int, int], limit: int) -> dict[int, set[int]]:
     return rows
 
 
-def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
+def _notable_runs(folder: Folder, metric: str, limit: int, *, running: bool) -> list[int]:
     """Return the median and the worst run of each point, or of evenly spaced points if they would exceed `limit`."""
-    points = (current_summary(folder) or {}).get("points", [])
+    points = (current_summary(folder, running=running) or {}).get("points", [])
     # Each point (parameter combination) contributes two runs.
     if 2 * len(points) > limit:
         points = [points[2 * k * len(points) // limit] for k in range(limit // 2)]
@@ -134,13 +176,8 @@ def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
     return runs
 
 
-def _add_dots(
-    answer: SweepDots, folder: Folder, plan: Plan, number: int, metric: str, indices: list[int]
-) -> None:
-    """Append the rows at `indices` of a chunk to `answer`, except those without a value for the metric."""
-    from backend.jobs import parquet
-
-    columns = read_columns(parquet.chunk(folder, plan, number), ["run", "point", "seed", metric], indices)
+def _add_dots(answer: SweepDots, columns: dict[str, list[Any]]) -> None:
+    """Append rows of a run, a point, a seed and a value to `answer`, except those without a value."""
     for run, point, seed, value in zip(*columns.values(), strict=True):
         if value is not None:
             answer.run.append(run)
@@ -161,6 +198,10 @@ def row_of(root: Path, id: str, number: int) -> dict[str, Any]:
     not_simulated_error = Refusal(
         404, "run", number, "another attempt later", "this run has not been simulated yet"
     )
+    if (grown := _grown_rows(folder, list(row_columns(sweep)))) is not None:
+        if number not in (runs := grown["run"].to_pylist()):
+            raise not_simulated_error
+        return dict(grown.slice(runs.index(number), 1).to_pylist()[0])
     if (plan := _plan(folder, begun=done)) is None:
         raise not_simulated_error
     # The plan tells which chunk file holds the run. A missing file is damage only if the sweep is done.
@@ -205,21 +246,9 @@ def run(root: Path, id: str, number: int) -> SweepRun:
 
 def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
     """Return the first `limit` runs that ended with an error."""
-    from backend.jobs import parquet
-
-    folder = Folder(root / id)
     failed: list[SweepFailure] = []
-    plan, numbers = finished_chunks(folder)
-    for number in numbers:
-        source = parquet.chunk(folder, plan, number)
-        if not parquet.may_have_values(source, "error"):
-            continue
-        columns = read_columns(source, ["run", "point", "seed", "error"])
-        failed += [
-            SweepFailure(run=run, point=point, seed=seed, error=error)
-            for run, point, seed, error in zip(*columns.values(), strict=True)
-            if error is not None
-        ]
+    for table in _finished_rows(Folder(root / id), ["run", "point", "seed", "error"]):
+        failed += [SweepFailure(**row) for row in table.filter(table["error"].is_valid())[:limit].to_pylist()]
         if len(failed) >= limit:
             break
     return failed[:limit]
@@ -233,30 +262,56 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
-    plan, numbers = finished_chunks(folder)
-    for number in numbers:  # an error during the download could only cut the file short
-        parquet.chunk(folder, plan, number)
     columns = row_columns(sweep)
-    tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
+    if (grown := _grown_rows(folder, list(columns))) is not None:
+        tables, finished = iter([grown]), grown.num_rows
+    else:
+        plan, numbers = finished_chunks(folder)
+        # Check all chunks first, because an error during the download could only cut the file short.
+        finished = sum(len(read_table(parquet.chunk(folder, plan, number), ["run"])) for number in numbers)
+        tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
     if form == "csv":
-        return parquet.as_csv(tables, columns, folder.format_warning(), folder.format.warning_column)
+        return parquet.as_csv(
+            tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
+        )
     document = public_sweep(replace(sweep, goal=read_goal(folder)).with_goal)
-    return parquet.as_parquet(tables, columns, dump(document), sources.read(folder))
+    return parquet.as_parquet(
+        tables,
+        columns,
+        {
+            "sweep": dump(document),
+            "plugins": sources.read(folder),
+            "partial": unfinished(sweep, finished).encode(),
+        },
+    )
+
+
+def _notes(folder: Folder, warning_column: str, partial: str) -> dict[str, str]:
+    """Return what each line of a CSV file must say, by column: that it has old definitions, or that it is partial."""
+    notes = {warning_column: folder.format_warning(), "partial": partial}
+    return {column: text for column, text in notes.items() if text}
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:
-    """Stream the statistics as CSV, with a line for each point and metric."""
-    folder, axes = Folder(root / id), axis_columns(folders.sweep_of(root, id))
-    return _summary_lines(folder, list(axes.values()), _statistics(folder, axes))
+    """Stream the statistics of all finished runs as CSV, with a line for each point and metric."""
+    folder, sweep = Folder(root / id), folders.sweep_of(root, id)
+    axes, is_computed, summary = axis_columns(sweep), summary_lags(folder), current_summary(folder) or {}
+    rows = _statistics(folder, axes, summary, is_computed=is_computed)
+    return _summary_lines(
+        folder,
+        list(axes.values()),
+        rows,
+        _notes(folder, "warnings", unfinished(sweep, summary.get("runs_done", 0))),
+    )
 
 
-def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    """Yield the CSV header, and a line for each row of statistics."""
+def _summary_lines(
+    folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]], notes: dict[str, str]
+) -> Iterator[bytes]:
+    """Yield the CSV header, and a line for each row of statistics. The `notes` are extra columns."""
     names = ("point", *axes, "metric", *STATISTICS)
     engine = folder.versions().engine
-    # Results that cannot be compared with current results get an extra column that says why.
-    warning = {"warnings": text} if (text := folder.format_warning()) else {}
-    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning, "reach"])
+    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *notes, "reach"])
     for row in corrected(folder, rows):
         # `q` lists the percentiles 0 to 100, or is None if the point has too few values.
         percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
@@ -267,23 +322,22 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
                 *(row[name] for name in RUNS),
                 row.get("unhealed"),
                 engine,
-                *warning.values(),
+                *notes.values(),
                 row.get("reach"),
             ]
         )
 
 
-def _statistics(folder: Folder, axes: dict[str, str]) -> Iterator[dict[str, Any]]:
+def _statistics(
+    folder: Folder, axes: dict[str, str], summary: dict[str, Any], *, is_computed: bool
+) -> Iterator[dict[str, Any]]:
     """Return a row of statistics for each point and metric. `axes` maps the path of each axis to its column.
 
-    They come from summary.json. If that is truncated, they come from summary.parquet, or from an abandoned sweep's rows.
+    They come from the summary. If that is truncated, they come from summary.parquet, or from the rows if it `is_computed`.
 
     Raises DamagedFile at once, not during the iteration.
     """
-    summary = current_summary(folder) or {}
-    points = (
-        all_points(folder) if summary.get("truncated") and is_abandoned(folder) else summary.get("points", [])
-    )
+    points = all_points(folder) if summary.get("truncated") and is_computed else summary.get("points", [])
     if summary.get("truncated") and folder.done and (part_files := folder.summary_parts()):
         from backend.jobs import parquet
 

@@ -1,13 +1,12 @@
-"""Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise.
+"""Builds the summary of a sweep from its stored rows, for sweeps whose stored summary may lack finished runs.
 
 The worst run of a point has the highest value, or the lowest where more is better. For a time to heal, a run that did
 not heal is the worst.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import chain, groupby
+from itertools import groupby
 from math import inf
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, TypeAlias
@@ -20,13 +19,13 @@ from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import COLUMNS, Problems
+from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.statistics import Pairs, distribution
 
 if TYPE_CHECKING:
-    from backend.jobs.parquet import Source
+    from backend.jobs.grown_rows import Read
 
 Columns: TypeAlias = dict[str, tuple[Any, ...]]
-Read: TypeAlias = Callable[["Source", Sequence[str]], dict[str, list[Any]]]
 
 
 class StoredRows:
@@ -41,38 +40,18 @@ class StoredRows:
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
-        from backend.jobs import parquet
+        from backend.jobs import grown_rows, parquet
 
         names = list(dict.fromkeys(["point", "run", *COLUMNS, *metrics]))
-        earlier: list[tuple[Any, ...]] = []
-        # A job deletes the earlier rows once its chunks have them all, so the chunks are listed afterwards.
-        with suppress(FileNotFoundError):
-            if extension.earlier_files(self._folder):
-                earlier = list(self._earlier_rows(names[2:]))
-        chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
-        rows: Iterable[tuple[Any, ...]] = (
-            row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)
-        )
-        # After an interrupted extension, a run may be in a chunk, among the earlier rows, or in both places.
-        if earlier:
-            by_run = {row[1]: row for row in chain(earlier, rows)}
-            rows = (by_run[run] for run in sorted(by_run))
+        if extension.earlier_files(self._folder):
+            parts = grown_rows.merged_rows(self._folder, self._sweep, names, self._read).to_batches(10_000)
+        else:
+            numbers = sorted(self._folder.chunks())
+            parts = (self._read(parquet.chunk(self._folder, self._plan, number), names) for number in numbers)
+        rows = (row for part in parts for row in zip(*part.to_pydict().values(), strict=True))
         # The rows are stored in order of their point, which is their first field. Each group is transposed into columns.
         for point, point_rows in groupby(rows, itemgetter(0)):
             yield point, dict(zip(names, zip(*point_rows, strict=True), strict=True))
-
-    def _earlier_rows(self, names: Sequence[str]) -> Iterator[tuple[Any, ...]]:
-        """Yield the point, the current run number and these columns of each row from before an extension."""
-        from backend.jobs import parquet
-
-        sweep = self._sweep
-        for name, data, growth in extension.read_earlier(self._folder, sweep):
-            source = parquet.earlier_reader(self._folder, name, data)
-            columns = self._read(source, list(dict.fromkeys(["point", "seed", *names])))
-            points = {old: growth.point(old) for old in set(columns["point"])}
-            for old, seed, *values in zip(*(columns[x] for x in ("point", "seed", *names)), strict=True):
-                if (point := points[old]) is not None:
-                    yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 
     @cached_property
     def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
@@ -138,9 +117,10 @@ class StoredRows:
         MAX_POINTS points (parameter combinations), and the paired differences between the points that the sweep compares.
         """
         sweep, runs_done, problems, points = self._sweep, 0, Problems(), []
-        pairs, automatic = Pairs(sweep, sweep.metrics), AutomaticValues(sweep)
-        for point, columns in self.by_point([*sweep.metrics, *AUTOMATIC_COLUMNS]):
+        pairs, automatic, reaches = Pairs(sweep, sweep.metrics), AutomaticValues(sweep), Reaches(sweep)
+        for point, columns in self.by_point([*sweep.metrics, *AUTOMATIC_COLUMNS, *REACH_COLUMNS]):
             automatic.add(columns)
+            reaches.add(columns)
             runs_done, problems = runs_done + len(columns["run"]), problems + Problems.of_rows(columns)
             if point < MAX_POINTS:
                 points.append(self._point(point, columns))
@@ -150,7 +130,8 @@ class StoredRows:
             **problems.as_summary(sweep, runs_done),
             "automatic": automatic.as_summary(),
             **({"incomparable": incomparable_points(sweep, MAX_POINTS, times)} if times else {}),
-            "points": points,
+            "reach_warning": reaches.warning(),
+            "points": reaches.added_to(points),
             "differences": [
                 {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()
             ],

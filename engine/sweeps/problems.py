@@ -82,6 +82,12 @@ class Problems:
         return messages
 
 
+def unfinished(sweep: Sweep, finished: int) -> str:
+    """Return the warning for an export with this number of runs, or "" if it has all runs of the sweep."""
+    text = f"These results are partial: the sweep is unfinished, and they cover {finished:,} of its {sweep.runs:,} runs."
+    return text if finished < sweep.runs else ""
+
+
 def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
     """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
 

@@ -120,7 +120,7 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
         *unfinished, ratio = (str(x.message) for x in caught if OF_REACH not in str(x.message))
         assert re.search(f"{fault_of(path)}.*delivery_ratio", ratio)
         assert ["is unfinished" in text for text in unfinished] == [True] * (
-            source.is_dir() and not (source / "_done").exists()
+            path.is_dir() and not (path / "_done").exists()
         )
         assert {warning.filename for warning in caught} == {__file__}
 

@@ -228,12 +228,16 @@ async def document(server: Server, id: Id) -> Response:
 @router.get("/{id}/summary", Where.SERVER, Cost.FREE, **_answers(SweepSummary))
 async def summary(server: Server, id: Id) -> Response:
     """Statistics of the runs finished so far, by point, and differences between points that are compared."""
-    summary = await server.jobs.read(id, folders.summary_to_send)
+    summary = await server.jobs.read(id, folders.summary_to_send, _is_running(server, id))
     if isinstance(summary, FilePath):
         # FileResponse would measure the file before it opens it, and the batch process may replace it in between.
         file = await server.jobs.peek(id, lambda *_: summary.open("rb"))
         return StreamingResponse(_chunks(file), media_type="application/json")
     return _json(SweepSummary(truncated=False).model_dump_json() if summary is None else summary)
+
+
+def _is_running(server: Server, id: str) -> bool:
+    return server.jobs.find(id).entry.state == "running"
 
 
 def _chunks(file: BinaryIO) -> Iterator[bytes]:
@@ -253,7 +257,9 @@ async def dots(
 
     A sample beyond `limit` always includes each point's median and worst run.
     """
-    return _json(await server.jobs.read(id, partial(as_json, results.dots), metric, limit))
+    return _json(
+        await server.jobs.read(id, partial(as_json, results.dots), metric, limit, _is_running(server, id))
+    )
 
 
 @router.get(

@@ -54,7 +54,7 @@ def test_an_exported_sweep_with_any_axes_yields_its_statistics_and_can_reproduce
     of = Rows(sweep).of
     rows = [of(run, play_one(sweep.base, sweep.run(run), "interpreted")) for run in range(sweep.runs)]
     chunk, exported = pa.Table.from_pylist(rows), tmp_path / "rows.parquet"
-    exported.write_bytes(b"".join(as_parquet([chunk], row_columns(sweep), dump(sweep.plain))))
+    exported.write_bytes(b"".join(as_parquet([chunk], row_columns(sweep), {"sweep": dump(sweep.plain)})))
     found, metric = read_sweep(exported), sweep.metrics[0]
     assert found.reproduce(1).digest == rows[1]["digest"]
     means = [(a[metric] + b[metric]) / 2 for a, b in zip(rows[::2], rows[1::2], strict=True)]

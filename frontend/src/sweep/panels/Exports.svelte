@@ -9,6 +9,7 @@
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'
   import { download, fileStem } from '../../state/files'
+  import { count } from '../../util/format'
 
   let { result }: { result: Result } = $props()
   let open = $state(false)
@@ -20,7 +21,9 @@
     ['summary.csv', 'Means and quantiles, CSV'],
   ] as const
   const shown = $derived(result.chart ?? result.picture)
-  const some = $derived((result.summary?.runs_done ?? 0) > 0)
+  const { done, runs } = $derived(result.progress)
+  const some = $derived(done > 0)
+  const isPartial = $derived(some && done < runs)
 
   function save(blob: Blob, ending: string): void {
     download(blob, `${name}.${ending}`)
@@ -51,7 +54,7 @@
         class={['entry', !some && 'mute']}
         aria-disabled={!some}
         href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
-        download="{name}-{file}"
+        download="{name}{isPartial ? '-partial' : ''}-{file}"
         onclick={() => (open = false)}
       >
         {title}
@@ -61,6 +64,11 @@
     <button class="entry" disabled={!shown} onclick={() => void picture('png')}> This chart, PNG </button>
     <button class="entry" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
   </div>
+  {#if isPartial}
+    <p class="help">
+      The sweep is unfinished, so the files cover only {count(done)} of its {count(runs)} runs.
+    </p>
+  {/if}
   {#if result.relative}
     <p class="help">The Parquet and CSV files have the recorded values, not the chart’s relative values.</p>
   {/if}

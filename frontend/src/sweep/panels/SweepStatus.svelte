@@ -56,9 +56,9 @@
   <div class="status">
     <span class={['done', isComplete && 'complete']}>
       <StateSign state={job.state} />
-      <b data-testid="sweep-done">{count(job.done)} of {plural(job.runs, 'run')}</b>
+      <b data-testid="sweep-done">{count(result.progress.done)} of {plural(job.runs, 'run')}</b>
     </span>
-    {#if active}<progress aria-label="Runs done" max={job.runs} value={job.done}></progress>{/if}
+    {#if active}<progress aria-label="Runs done" max={job.runs} value={result.progress.done}></progress>{/if}
     {#if job.state !== 'done' && job.kept_runs}
       <span>{count(job.kept_runs)} kept, {count(job.runs - job.kept_runs)} new</span>
     {/if}

@@ -1,0 +1,86 @@
+"""Tests that the charts and exports of an unfinished sweep cover all its finished runs, and say that they are partial."""
+
+import csv
+import io
+import warnings
+from statistics import fmean
+
+import pytest
+
+import ringcast
+from engine.sweeps import Folder, load_sweep
+from spark_batch.executor.chunks import play_runs, to_parquet
+from spark_batch.executor.play import Player
+from tests.backend.jobs.test_sweeps import job, post, scripted, sweep, until  # noqa: F401
+from tests.backend.support import wait_for
+
+pytestmark = pytest.mark.slow
+METRIC = "all_transmissions"
+
+
+def simulate(folder, number):
+    """Write a chunk as Spark's workers make it. The scripted batch process adds no checksums."""
+    folder.remove_chunk(number)
+    folder.write_chunk(
+        number, to_parquet(play_runs(folder.sweep(), *folder.plan().chunk(number)), folder.origin)
+    )
+
+
+def assert_shows(server, id, document, runs, tmp_path):
+    """Assert that every view of the sweep has exactly these runs, with the results of simulating them here."""
+
+    def get(path):
+        response = server.http.get(f"/api/sweeps/{id}/{path}")
+        assert response.status_code == 200, response.text
+        return response
+
+    of = load_sweep(document)
+    rows = [Player(of).row(run) for run in runs]
+    means = {x["point"]: fmean(y[METRIC] for y in rows if y["point"] == x["point"]) for x in rows}
+    partial = f"partial: the sweep is unfinished, and they cover {len(runs)} of its {of.runs} runs"
+    wait_for(lambda: job(server, id)["done"] == len(runs), "the finished runs to be counted")
+    summary = get("summary").json()
+    assert summary["runs_done"] == len(runs)
+    assert {x["point"]: x["metrics"][METRIC]["mean"] for x in summary["points"]} == means
+    dots = get(f"dots?metric={METRIC}").json()
+    assert (dots["run"], dots["value"], dots["of"]) == (runs, [x[METRIC] for x in rows], len(runs))
+    assert get(f"runs/{runs[-1]}").json()["digest"] == rows[-1]["digest"]
+    statistics, lines = (list(csv.DictReader(io.StringIO(get(f"{x}.csv").text))) for x in ("summary", "rows"))
+    assert {int(x["point"]): float(x["mean"]) for x in statistics if x["metric"] == METRIC} == means
+    assert [(int(x["run"]), float(x["radio.loss"]), x["digest"]) for x in lines] == [
+        (x["run"], x["radio.loss"], x["digest"]) for x in rows
+    ]
+    assert all(partial in x["partial"] for x in statistics + lines)
+    (exported := tmp_path / "rows.parquet").write_bytes(get("rows.parquet").content)
+    with warnings.catch_warnings(record=True, action="always") as warned:
+        assert list(ringcast.read_sweep(exported).rows["run"]) == runs
+    assert any(partial in str(x.message) for x in warned)
+
+
+def test_a_killed_sweep_shows_the_runs_that_its_last_summary_lacks(own_server, tmp_path):
+    server = own_server()
+    id = post(server, "deaf")["id"]
+    until(server, id, "running", done=1)
+    wait_for(lambda: job(server, id)["summary_version"], "the first summary")
+    folder = Folder(server.settings.data / "sweeps" / id)
+    simulate(folder, 2)
+    before = job(server, id)["summary_version"]
+    assert server.http.post(f"/api/sweeps/{id}/cancel").json()["summary_version"] > before
+    assert_shows(server, id, sweep("deaf"), [0, 3, 4], tmp_path)
+    # The statistics follow the runs that a later attempt adds.
+    simulate(folder, 3)
+    assert server.http.get(f"/api/sweeps/{id}/summary").json()["runs_done"] == 4
+
+
+def test_a_grown_sweep_shows_its_earlier_runs_from_the_start(own_server, tmp_path, monkeypatch):
+    server = own_server()
+    folder = Folder(server.settings.data / "sweeps" / until(server, post(server)["id"], "done")["id"])
+    for number in list(folder.chunks()):
+        simulate(folder, number)
+    monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
+    changes = {"repetitions": 3, "axes": [{"path": "radio.loss", "values": [0.3, 0.2, 0.0, 0.1]}]}
+    grown = post(server, **changes)
+    assert (grown["state"], grown["done"], grown["runs"]) == ("queued", 6, 12)
+    assert server.http.post(f"/api/sweeps/{grown['id']}/cancel").json()["done"] == 6
+    assert_shows(server, grown["id"], sweep(**changes), [3, 4, 6, 7, 9, 10], tmp_path)
+    assert server.http.get(f"/api/sweeps/{grown['id']}/runs/5").status_code == 404
