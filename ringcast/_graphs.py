@@ -18,9 +18,11 @@ from engine.documents.limits import MAX_ID
 from engine.networks.explicit import SIGNALS
 from engine.networks.formats.attributes import BY_ATTRIBUTE, Unused, link_advice
 from engine.networks.formats.defaults import networkx_defaults, with_defaults
-from engine.networks.formats.draft import OWN_UNIT
 from engine.networks.formats.edge_ratios import EdgeRatios
+from engine.networks.formats.geography import check_not_degrees, flat, origin_of, places_at
+from engine.networks.formats.own_files import OWN_UNIT
 from engine.networks.formats.radio_values import RadioValues
+from engine.networks.geo_origin import GeoOrigin, ProjectedOrigin
 from engine.run import views
 from engine.run.simulation.simulation import Simulation
 from ringcast._labels import Labels, builtin, text_of
@@ -44,8 +46,7 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
     if not len(graph):
         raise ScenarioError(path, str(graph), "a graph with at least one node", "no nodes")
     by_id: dict[str, Hashable] = {}
-    nodes = []
-    for label, data in graph.nodes(data=True):
+    for label in graph:
         node_id = labels.add(label)
         if node_id in by_id:
             allowed = f"labels that differ as text, as after {RELABEL}"
@@ -54,11 +55,40 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
             allowed = f'labels of 1 to {MAX_ID} printable characters other than "*", as after {RELABEL}'
             raise ScenarioError(path, node_id, allowed, "this label cannot be the id of a node")
         by_id[node_id] = label
-        nodes.append({"id": node_id, **_coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")})
+    positions, origin = _positions(graph, [], path)
+    nodes = [{"id": node_id, **position} for node_id, position in zip(by_id, positions, strict=True)]
     unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
     of_nodes, of_links = _radio_values(graph, [], path)
     nodes = [node | of_nodes.get(node_id, {}) for node_id, node in zip(by_id, nodes, strict=True)]
-    return {"kind": "explicit", "nodes": nodes, **unit, **of_links}
+    # Latitudes and longitudes of only some nodes give a drawing, which has no place on the Earth.
+    site = {"origin": origin.model_dump()} if origin and (unit or isinstance(origin, ProjectedOrigin)) else {}
+    return {"kind": "explicit", "nodes": nodes, **unit, **site, **of_links}
+
+
+def _positions(
+    graph: nx.Graph[Any], notes: list[str], path: str = "topology"
+) -> tuple[list[dict[str, float]], GeoOrigin | ProjectedOrigin | None]:
+    """Return each node's coordinates, and the origin that they count from if `pos` has degrees or is on a map.
+
+    The rules are those for files. Remarks go to `notes`. Raises: ScenarioError
+    """
+    positions = [_coordinates(pos, f"{path}.nodes[{label!r}].pos") for label, pos in graph.nodes(data="pos")]
+    placed = [position for position in positions if position]
+    points = [(position["x"], position["y"]) for position in placed]
+    may_be_degrees = points and OWN_UNIT not in graph.graph
+    origin: GeoOrigin | ProjectedOrigin | None
+    if may_be_degrees and (places := places_at(points)):
+        notes.append("degrees: pos was read as longitude and latitude")
+        origin, points = origin_of(places), flat(places)
+    elif origin := ProjectedOrigin.of(points):
+        points = [origin.relative(*point) for point in points]
+    elif may_be_degrees:
+        check_not_degrees(
+            points, path, "degrees in pos for all nodes, or metres counted from one of the nodes"
+        )
+    for position, point in zip(placed, points, strict=True):
+        position["x"], position["y"] = point
+    return positions, origin
 
 
 def _radio_values(
@@ -99,8 +129,9 @@ def _plain(attributes: dict[Any, Any]) -> dict[str, Any]:
 
 
 def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
-    """Return notes on missing or unusable radio values, and on ignored attributes that look like properties of links."""
+    """Return notes on degrees, on missing or unusable radio values, and on ignored attributes of links."""
     unused, notes = Unused(), list[str]()
+    _positions(graph, notes)
     _radio_values(graph, notes)
     for *_, data in graph.edges(data=True):
         unused.link(_plain(data), is_measured=True)

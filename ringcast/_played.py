@@ -14,6 +14,7 @@ from backend.system.terminal import progress_bar
 from engine.core.author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
+from engine.networks.geo_origin import ProjectedOrigin
 from engine.run.batch import results
 from engine.run.measure.books import books_of
 from engine.run.measure.columns import with_ratios
@@ -22,8 +23,11 @@ from engine.run.measure.tables import pair_columns, radio_columns
 from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.scenario.scenario import as_document
+from engine.scenario.true_coordinates import has_true_coordinates
 from ringcast._documents import Request
 from ringcast._labels import ByLabel
+from ringcast._messages import warn
 from ringcast._node_state import declared_states
 from ringcast._recording import Recording, interval_starts
 
@@ -97,9 +101,12 @@ class Played:
 
     @cached_property
     def coordinates(self) -> tuple[Sequence[float], Sequence[float]]:
-        """x and y of each node."""
+        """x and y of each node. Coordinates such as UTM are the true coordinates."""
         with by_memory(self._memory):
             network = self.run.network if needs_layout(self.run.scenario) else self.run.scenario.network()
+        if isinstance(origin := getattr(self.run.scenario.topology, "origin", None), ProjectedOrigin):
+            x, y = zip(*map(origin.true, network.x, network.y), strict=True)
+            return x, y
         return network.x, network.y
 
     def objects(self) -> dict[Hashable, Any]:
@@ -138,6 +145,11 @@ class Played:
 
     def link(self) -> str:
         """The share link at the default address."""
+        if has_true_coordinates(as_document(self.run.scenario)):
+            warn(
+                "the link contains x and y as the scenario has them, and they may reveal where the nodes are; "
+                "count them from a point nearby"
+            )
         return f"{PAGE}#{self.fragment()}"
 
     def deliveries(self) -> list[tuple[Any, ...]]:

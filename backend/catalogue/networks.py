@@ -17,7 +17,7 @@ from engine.networks.builtin import Builtin, catalogue
 from engine.networks.diameter import diameter_of
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats.notes import FORMS, NoteForm, NoteKind, kind_of
-from engine.networks.geo_origin import GeoOrigin
+from engine.networks.geo_origin import AnyOrigin
 from engine.networks.network import Network
 from engine.scenario.proposal import proposed_workload
 from engine.scenario.read_file import OpenedFile, open_file
@@ -165,13 +165,13 @@ def read_movement_file(
     format: str = "",
     columns: Sequence[str] = (),
     *,
-    origin: GeoOrigin | None = None,
+    origin: AnyOrigin = None,
     sheet: str = "",
     header: int | None = None,
 ) -> UploadedNetwork:
     """Read an uploaded movement file for the given `nodes`, or for the file's own nodes if None. Raises RefusedFile.
 
-    `origin` is the reference point for latitudes and longitudes. The other arguments are as in `read`.
+    `origin` is the origin of the nodes' network. The other arguments are as in `read`.
     """
     try:
         file = read_movements(

@@ -57,6 +57,8 @@ def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
     from backend.catalogue import networks
     from backend.inputs.inputs import Input, load_network
+    from engine.networks.explicit import Explicit, to_explicit
+    from engine.networks.formats.exports import export_notes
     from engine.networks.formats.registry import write_network
 
     if args.to == "list" or lists_formats(args.options):
@@ -71,14 +73,9 @@ def _topology(args: argparse.Namespace) -> int:
     if args.to is not None:
         sys.stdout.write(write_network(network, args.to))
         print_notes(notes)
-        if network.changes and args.to != "json":
-            print_notes(
-                ["the trace was left out: this format has each link that exists at some time, and no changes"]
-            )
-        if args.to != "json" and network.source and (fields := network.source.radio_fields()):
-            print_notes([f"left out, because only --to json keeps them: {', '.join(fields)}"])
-        if args.to in ("edgelist", "csv") and topology.has_losses and not network.changes:
-            print_notes(["losses and one-way links were left out: json, graphml, gml and netjson keep them"])
+        print_notes(
+            export_notes(topology if isinstance(topology, Explicit) else to_explicit(network), args.to)
+        )
         if mobility is not None:
             print_notes(["the movements were left out: --to writes the nodes at their initial positions"])
         return 0

@@ -1,14 +1,19 @@
-"""Defines the geographic origin of a network, which ties its coordinates to latitude and longitude."""
+"""Defines the origin of a network, which ties its coordinates to latitude and longitude, or to those of a map."""
 
 import math
-from typing import Annotated, TypeAlias
+from collections.abc import Sequence
+from typing import Annotated, Any, Self, TypeAlias
 
-from pydantic import Field
+from pydantic import BeforeValidator, Field
 
-from engine.documents.field_types import Boolean, Number, Part
+from engine.documents.field_types import Boolean, Coordinate, Number, Part
 
 EARTH_M = 6_371_009.0
 DEGREE_M = EARTH_M * math.pi / 180
+FAR_M = 20_000
+"""Positions that are all so far from 0, 0 are taken as the coordinates of a map."""
+_DECIMALS = 8
+"""Up to the limit for coordinates, rounding to these decimals removes the error of floating-point numbers."""
 
 Place: TypeAlias = tuple[float, float]
 """Latitude and longitude in degrees."""
@@ -30,5 +35,58 @@ class GeoOrigin(Part):
         east = math.remainder(place[1] - self.longitude, 360)  # the shorter way, perhaps across the date line
         return east * DEGREE_M * math.cos(math.radians(self.latitude)), (self.latitude - place[0]) * DEGREE_M
 
+    def place(self, x: float, y: float) -> Place:
+        """Return the latitude and the longitude for x and y in metres, rounded to about a centimetre."""
+        east = x / (DEGREE_M * math.cos(math.radians(self.latitude)))
+        return round(self.latitude - y / DEGREE_M, 7), round(math.remainder(self.longitude + east, 360), 7)
+
     def __str__(self) -> str:
         return f"latitude {self.latitude:.6f}, longitude {self.longitude:.6f}"
+
+
+class ProjectedOrigin(Part):
+    """The point at x = 0, y = 0 in the coordinates of a projected map, such as UTM."""
+
+    x: Coordinate = Field(description="what is added to a node's x to get its true coordinate")
+    y: Coordinate = Field(description="the same for y")
+
+    @classmethod
+    def of(cls, points: Sequence[tuple[float, float]]) -> Self | None:
+        """Return the corner of the points in whole metres, or None unless they are a site that is far from 0, 0.
+
+        >>> ProjectedOrigin.of([(465_210.5, 5_247_130), (465_400, 5_247_020)]), ProjectedOrigin.of([(0, 0), (9e5, 0)])
+        (ProjectedOrigin(x=465210.0, y=5247020.0), None)
+        """
+        if not is_far(points):
+            return None
+        xs, ys = zip(*points, strict=True)
+        origin = cls(x=math.floor(min(xs)), y=math.floor(min(ys)))
+        return origin if origin.is_near(max(xs), max(ys)) else None
+
+    def is_near(self, x: float, y: float) -> bool:
+        """Whether the point is so near the origin that it has true coordinates. Its relative coordinates never are."""
+        return 2 * math.hypot(x - self.x, y - self.y) < math.hypot(self.x, self.y)
+
+    def relative(self, x: float, y: float) -> tuple[float, float]:
+        """Return true coordinates as counted from the origin."""
+        return round(x - self.x, _DECIMALS), round(y - self.y, _DECIMALS)
+
+    def true(self, x: float, y: float) -> tuple[float, float]:
+        """Return the true coordinates of a point that is counted from the origin."""
+        return round(x + self.x, _DECIMALS), round(y + self.y, _DECIMALS)
+
+
+def is_far(points: Sequence[tuple[float, float]]) -> bool:
+    """Return whether the bounding box of the points is at least FAR_M from 0, 0."""
+    return math.hypot(*(max(min(axis), -max(axis), 0) for axis in zip(*points, strict=True))) >= FAR_M
+
+
+def _by_its_fields(value: Any) -> Any:
+    """Validate an origin as one kind, so that an error is not also about the other kind."""
+    if value is None or isinstance(value, GeoOrigin | ProjectedOrigin):
+        return value
+    is_projected = isinstance(value, dict) and value.keys() & {"x", "y"}
+    return (ProjectedOrigin if is_projected else GeoOrigin).model_validate(value)
+
+
+AnyOrigin: TypeAlias = Annotated[GeoOrigin | ProjectedOrigin | None, BeforeValidator(_by_its_fields)]

@@ -1,7 +1,8 @@
 """Decides what other people get of a scenario: everything except where its network is on the Earth.
 
-Readers convert latitudes and longitudes to distances from the topology's `origin`, so that no other field has them. No
-result depends on `origin`. Links, lessons, the sweeps of a server and the viewers of a session all get this form.
+Readers convert latitudes, longitudes and projected coordinates to distances from the topology's `origin`, so that no other
+field has them. No result depends on `origin`. Links, lessons, the sweeps of a server and the viewers of a session all get
+this form.
 """
 
 from typing import Any

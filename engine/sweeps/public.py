@@ -3,13 +3,14 @@
 from typing import Any
 
 from engine.scenario.public import public_scenario, public_topology
+from engine.scenario.true_coordinates import with_relative_moves
 
 
 def public_sweep(document: dict[str, Any]) -> dict[str, Any]:
     """Return the document with the public form of its base and of the networks on its axes. It need not be valid."""
     public = dict(document)
     if isinstance(base := document.get("base"), dict):
-        public["base"] = public_scenario(base)
+        public["base"] = public_scenario(with_relative_moves(base))
     if isinstance(axes := document.get("axes"), list):
         public["axes"] = list(map(_public_axis, axes))
     return public

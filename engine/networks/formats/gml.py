@@ -1,4 +1,4 @@
-"""Reads and writes GML, such as `graph [ node [ id 1 label "a" ] edge [ source 1 target 2 ] ]`.
+"""Reads GML, such as `graph [ node [ id 1 label "a" ] edge [ source 1 target 2 ] ]`.
 
 Nodes are called by their labels when every node has one, all differ and none is too long, else by their ids.
 """
@@ -13,12 +13,13 @@ from engine.documents.limits import MAX_DEPTH, MAX_ID
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
 from engine.networks.formats.defaults import networkx_defaults, with_defaults
-from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
+from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
+from engine.networks.formats.networkx_writer import write_gml
+from engine.networks.formats.own_files import OWN_UNIT
 from engine.networks.formats.yed import ARROWHEADS
-from engine.networks.network import Network
 
 _START = re.compile(
     r'(?>(?:\s*+(?:#[^\n]*+|(?:Creator|Version|comment)\b(?:\s*+"[^"]*+"|[^\n]*+)))*)\s*+graph\s*+\[',
@@ -52,7 +53,8 @@ def _read(content: Content) -> NetworkFile:
         unused.part("all graphs but the first")
     nodes, edges = _blocks(graph, "node", file_name), _blocks(graph, "edge", file_name)
     draft.ratios.zero_is_unreported = _OWN_START.match(content.text) is not None
-    draft.take_own_unit(next(iter(_values_of(graph, OWN_UNIT)), None))
+    draft.own.graph = {key: value for key, value, _ in graph if key.startswith("ringcast_")}
+    draft.take_own_unit(draft.own.graph.get(OWN_UNIT))
     of_nodes, of_edges = networkx_defaults(
         _fields([entry for entry in graph if entry[0].endswith("_default")], file_name, 1)
     )
@@ -65,6 +67,7 @@ def _read(content: Content) -> NetworkFile:
             a, b = b, a
         draft.edge(a, b, with_defaults(edge, of_edges), where, is_one_way)
         unused.link(edge, ("source", "target", "id", "key", "directed"), is_measured=True)
+    draft.own.are_used(unused)
     draft.notes += unused.notes()
     return draft.finish("gml", file_name)
 
@@ -106,6 +109,7 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
             node["label"] if labels_are_ids else file_id, where, name, position, lat_lon
         )
         draft.radio.node(ids[file_id], node, where)
+        draft.own.node(ids[file_id], node)
     return ids
 
 
@@ -228,36 +232,8 @@ def _value(token: str, kind: str, where: str) -> Any:
     return float(token) if any(c in token for c in ".eE") else int(token)
 
 
-def _write(network: Network) -> str:
-    """Return the network as GML. Node ids become labels, and `tq` and `tqback` hold a link's two delivery ratios."""
-    lines = ["graph [", f'  {OWN_UNIT} "{own_unit(network)}"']
-    for i, node in enumerate(network.ids):
-        name = f" name {_gml_text(network.names[i])}" if network.names[i] != node else ""
-        position_fields = f"x {_gml_number(network.x[i])} y {_gml_number(network.y[i])}"
-        lines.append(f"  node [ id {i} label {_gml_text(node)}{name} {position_fields} ]")
-    for k, (i, j) in enumerate(network.links):
-        forward, reverse = network.quality[k] if network.quality is not None else (None, None)
-        quality_fields = (
-            f" tq {_gml_number(forward)} tqback {_gml_number(reverse or 0.0)}" if forward is not None else ""
-        )
-        lines.append(f"  edge [ source {i} target {j}{quality_fields} ]")
-    return "\n".join([*lines, "]", ""])
-
-
-def _gml_text(text: str) -> str:
-    """Return the text in quotes, with character references for everything that is not ASCII."""
-    plain = text.replace("&", "&amp;").replace('"', "&quot;")
-    return '"' + plain.encode("ascii", "xmlcharrefreplace").decode() + '"'
-
-
-def _gml_number(value: float) -> str:
-    """Return the number with a decimal point, which GML requires even before an exponent."""
-    text = repr(float(value))
-    return text if "e" not in text or "." in text else text.replace("e", ".0e")
-
-
 def _recognises(content: Content) -> bool:
     return not content.is_xml and _START.match(content.text) is not None
 
 
-GML = Format("gml", "GML", _recognises, _read, _write, (".gml",))
+GML = Format("gml", "GML", _recognises, _read, write_gml, (".gml",))

@@ -1,20 +1,20 @@
-"""Reads and writes GraphML with names, positions, latitudes, longitudes and link qualities, including yEd's dialect."""
+"""Reads GraphML with names, positions, latitudes, longitudes and link qualities, including yEd's dialect."""
 
 from dataclasses import dataclass
 from typing import Any
-from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.defaults import edge_values, node_values, with_defaults
-from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
+from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
+from engine.networks.formats.networkx_writer import write_graphml
+from engine.networks.formats.own_files import OWN_UNIT
 from engine.networks.formats.xml_reader import elements, local_name
 from engine.networks.formats.yed import arrowheads, is_folder, label_and_middle
-from engine.networks.network import Network
 
 _NAMES = ("name", "label", "d_name")
 _WRITTEN_KEYS = (
@@ -24,7 +24,7 @@ _WRITTEN_KEYS = (
     '<key id="tq" for="edge" attr.name="tq" attr.type="double"/>',
     '<key id="tq_back" for="edge" attr.name="tq_back" attr.type="double"/>',
 )
-"""The keys that Ringcast writes. They also identify those of its files that are older than OWN_UNIT."""
+"""The keys that identify those files of Ringcast that are older than OWN_UNIT."""
 _BOOLEANS = {"true": True, "1": True, "false": False, "0": False}
 
 
@@ -66,9 +66,9 @@ class _Reader:
         """
         if tag == "key":
             self._take_key(element)
-        # Files that Ringcast wrote state the unit of their positions.
-        elif tag == "data" and self.keys.get(element.get("key", "")) == OWN_UNIT:
-            self.draft.take_own_unit(element.text)
+        # Files that Ringcast wrote state the unit of their positions, and other values of the whole network.
+        elif tag == "data" and (key := self.keys.get(element.get("key", ""), "")).startswith("ringcast_"):
+            self.draft.own.graph[key] = element.text
         elif tag == "graph":
             for edge in filter(None, map(self.edges.get, element)):
                 if edge.is_directed is None:
@@ -117,6 +117,7 @@ class _Reader:
 
     def finish(self) -> NetworkFile:
         """Add the links, and return the network. Raises ScenarioError."""
+        self.draft.take_own_unit(self.draft.own.graph.get(OWN_UNIT))
         linked = {node for edge in self.edges.values() for node in edge.ends.values()}
         # A group of yEd becomes a node only if an edge ends at it.
         for where, folder in self.folders:
@@ -125,6 +126,7 @@ class _Reader:
         for edge in self.edges.values():
             a, b = (self.draft.end(node, f"{edge.where}, {end}") for end, node in edge.ends.items())
             self.draft.edge(a, b, edge.values, edge.where, bool(edge.is_directed))
+        self.draft.own.are_used(self.unused)
         self.draft.notes += self.unused.notes()
         return self.draft.finish("graphml", self.name)
 
@@ -149,6 +151,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
         position = [_number(values[axis], where, axis) for axis in "xy"]
     node_id = draft.node(node.get("id"), where, name, position or shape_centre, lat_lon)
     draft.radio.node(node_id, values, where)
+    draft.own.node(node_id, values)
     draft.is_drawing |= bool(shape_centre) and not position
     non_empty = {key: value for key, value in values.items() if value}
     draft.looks_drawn |= has_styles(non_empty)
@@ -162,37 +165,9 @@ def _number(text: str, where: str, field: str) -> float:
         raise ScenarioError(f"{where}, {field}", text[:60], "a number", "not a number") from None
 
 
-def _write(network: Network) -> str:
-    """Return the network as GraphML, with names, positions, and each link's two delivery ratios as `tq` and `tq_back`."""
-    lines = [
-        '<?xml version="1.0" encoding="UTF-8"?>',
-        '<graphml xmlns="http://graphml.graphdrawing.org/xmlns">',
-        *_WRITTEN_KEYS,
-        f'<key id="unit" for="graph" attr.name="{OWN_UNIT}" attr.type="string"/>',
-        '<graph edgedefault="undirected">',
-        f'<data key="unit">{own_unit(network)}</data>',
-    ]
-    for i, node in enumerate(network.ids):
-        lines.append(
-            f'<node id={quoteattr(node)}><data key="name">{escape(network.names[i])}</data>'
-            f'<data key="x">{network.x[i]!r}</data><data key="y">{network.y[i]!r}</data></node>'
-        )
-    for k, (i, j) in enumerate(network.links):
-        forward, reverse = network.quality[k] if network.quality is not None else (None, None)
-        quality_data = (
-            f'<data key="tq">{forward}</data><data key="tq_back">{reverse}</data>'
-            if forward is not None
-            else ""
-        )
-        lines.append(
-            f"<edge source={quoteattr(network.ids[i])} target={quoteattr(network.ids[j])}>{quality_data}</edge>"
-        )
-    return "\n".join([*lines, "</graph>", "</graphml>", ""])
-
-
 def _recognises(content: Content) -> bool:
     """Accept any XML that no other format claims. The reader names any root other than <graphml> in its error."""
     return content.is_xml and content.root not in ("gexf", "simconf")
 
 
-GRAPHML = Format("graphml", "GraphML", _recognises, _read, _write, (".graphml",))
+GRAPHML = Format("graphml", "GraphML", _recognises, _read, write_graphml, (".graphml",))

@@ -5,11 +5,12 @@ Links name their ends by id, or by the index in the list of nodes. A position is
 
 import json
 
-from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
+from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.json_graph import read_graph
 from engine.networks.formats.node_lists import NODE_LISTS
+from engine.networks.formats.own_files import OWN_UNIT, own_unit
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
 from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 from engine.networks.network import Network
@@ -31,8 +32,8 @@ def _read(content: Content) -> NetworkFile:
 def _write(network: Network) -> str:
     """Return the network as a NetJSON NetworkGraph, with positions and delivery ratios in the `properties` objects."""
     nodes = [
-        {"id": node, "label": network.names[i], "properties": {"x": network.x[i], "y": network.y[i]}}
-        for i, node in enumerate(network.ids)
+        {"id": node, "label": name, "properties": {"x": x, "y": y}}
+        for node, name, (x, y) in zip(network.ids, network.names, network.true_points(), strict=True)
     ]
     links = []
     for k, (i, j) in enumerate(network.links):

@@ -1,4 +1,4 @@
-"""Reads and writes the topology part of a scenario as a file of its own. Only this format keeps a radio range."""
+"""Reads and writes the topology part of a scenario as a file of its own."""
 
 import json
 

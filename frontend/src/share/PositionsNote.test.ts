@@ -11,5 +11,16 @@ it.each([
   [{}, false],
 ])('mentions positions for the topology %j: %s', (topology, says) => {
   Object.assign(run, { scenario: { topology } })
-  expect(render(PositionsNote).body.includes('no latitudes')).toBe(says)
+  expect(render(PositionsNote).body.includes('not where they are')).toBe(says)
+})
+
+const UTM = { x: 465210, y: 5247130 }
+
+it.each([
+  [{ topology: { nodes: [UTM, { x: 0, y: 0 }, {}] } }, true],
+  [{ topology: {}, mobility: { paths: { a: [[0, UTM.x, UTM.y]] } } }, true],
+  [{ topology: { nodes: [UTM, { x: 5, y: -5 }] } }, false],
+])('warns of true coordinates in %j: %s', (scenario, warns) => {
+  Object.assign(run, { scenario })
+  expect(render(PositionsNote).body.includes('may reveal')).toBe(warns)
 })

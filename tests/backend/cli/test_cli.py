@@ -306,7 +306,8 @@ def test_the_topology_command_prints_statistics_or_converts_the_network(call: Ca
     assert "components  1 (210 nodes)\n" in out
     for form in ("json", "graphml", "gml", "edgelist", "netjson"):
         code, text, err = call("topology", "mesh-17", "--to", form)
-        assert (code, err) == (0, "")
+        assert code == 0
+        assert err.startswith("ringcast: left out: positions;") if form == "edgelist" else not err
         path = tmp_path / f"net.{form}"
         path.write_text(text)
         assert "nodes       17\n" in call("topology", str(path))[1]

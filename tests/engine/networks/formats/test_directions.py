@@ -222,10 +222,30 @@ def test_written_files_keep_dead_and_unreported_directions_apart(form):
     nodes = [{"id": node} for node in "abcd"]
     topology = load_topology({"kind": "explicit", "nodes": nodes, "links": links, "quality": quality})
     text = write_network(topology.build(), form)
-    # Early versions wrote no unit.
-    without_unit = "".join(line for line in text.splitlines(True) if "unit" not in line)
-    for written in (text, without_unit):
-        assert read(written).topology.quality == topology.quality
+    assert read(text).topology.quality == topology.quality
+
+
+EARLY_GML = """graph [
+  node [ id 0 label "a" x 0.0 y 0.0 ]
+  node [ id 1 label "b" x 5.0 y 0.0 ]
+  edge [ source 0 target 1 tq 0.5 tqback 0.0 ]
+]"""
+EARLY_GRAPHML = """<graphml xmlns="http://graphml.graphdrawing.org/xmlns">
+<key id="name" for="node" attr.name="name" attr.type="string"/>
+<key id="x" for="node" attr.name="x" attr.type="double"/>
+<key id="y" for="node" attr.name="y" attr.type="double"/>
+<key id="tq" for="edge" attr.name="tq" attr.type="double"/>
+<key id="tq_back" for="edge" attr.name="tq_back" attr.type="double"/>
+<graph edgedefault="undirected"><node id="a"/><node id="b"/>
+<edge source="a" target="b"><data key="tq">0.5</data><data key="tq_back">0.0</data></edge>
+</graph></graphml>"""
+EARLY_NETJSON = """{"type": "NetworkGraph", "nodes": [{"id": "a"}, {"id": "b"}],
+"links": [{"source": "a", "target": "b", "cost": 1.0, "properties": {"source_tq": 0.5, "target_tq": 0.0}}]}"""
+
+
+@pytest.mark.parametrize("text", [EARLY_GML, EARLY_GRAPHML, EARLY_NETJSON], ids=["gml", "graphml", "netjson"])
+def test_zero_means_unreported_in_the_files_of_early_versions_which_wrote_no_unit(text):
+    assert read(text).topology.quality == ((0.5, 0),)
 
 
 KEYS = (

@@ -142,7 +142,7 @@ def test_copies_keep_all_values():
 
 def test_other_formats_and_a_range_say_what_they_leave_out(tmp_path, capsys):
     (tmp_path / "masts.csv").write_text(MASTS)
-    assert main(["topology", str(tmp_path / "masts.csv"), "--to", "gml"]) == 0
+    assert main(["topology", str(tmp_path / "masts.csv"), "--to", "netjson"]) == 0
     assert "tx_dbm, gain_dbi, antenna_height_m, role" in capsys.readouterr().err
     nodes = [{"id": "a", "x": 0, "y": 0, "tx_dbm": "max"}, {"id": "b", "x": 5, "y": 0}]
     data = json.dumps({"nodes": nodes, "links": [["a", "b", {"snr": 1}], ["b", "a", {"snr": "low"}]]})

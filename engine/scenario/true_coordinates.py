@@ -1,0 +1,63 @@
+"""Handles the true coordinates of a map, such as UTM, in a scenario. Readers make a file's positions relative.
+
+A scenario that states true coordinates for its nodes keeps them, because its random shadowing depends on them.
+"""
+
+from typing import Any
+
+from pydantic import ValidationError
+
+from engine.networks.geo_origin import ProjectedOrigin, is_far
+
+
+def with_relative_moves(document: dict[str, Any]) -> dict[str, Any]:
+    """Return the document with the true coordinates in its commands and paths counted from the network's origin.
+
+    People write them in the coordinates of their file. The document need not be valid.
+
+    >>> origin = {"x": 465_000, "y": 5_247_000}
+    >>> with_relative_moves({"topology": {"origin": origin}, "events": [{"x": 465_010, "y": 5_247_020}]})["events"]
+    [{'x': 10, 'y': 20}]
+    """
+    match document:
+        case {"topology": {"origin": {"x": _} as fields}}:
+            try:
+                origin = ProjectedOrigin.model_validate(fields)
+            except ValidationError:  # the loader reports it
+                return document
+        case _:
+            return document
+    if isinstance(events := document.get("events"), list):
+        document = document | {"events": [_relative_event(event, origin) for event in events]}
+    if isinstance(mobility := document.get("mobility"), dict) and isinstance(mobility.get("paths"), dict):
+        paths = {node: _relative_path(path, origin) for node, path in mobility["paths"].items()}
+        document = document | {"mobility": mobility | {"paths": paths}}
+    return document
+
+
+def _relative_event(event: Any, origin: ProjectedOrigin) -> Any:
+    match event:
+        case {"x": int(x) | float(x), "y": int(y) | float(y)} if origin.is_near(x, y):
+            return {**event, **dict(zip("xy", origin.relative(x, y), strict=True))}
+    return event
+
+
+def _relative_path(path: Any, origin: ProjectedOrigin) -> Any:
+    if isinstance(path, list) and all(map(_is_waypoint, path)) and path and origin.is_near(*path[0][1:]):
+        return [[t, *origin.relative(x, y)] for t, x, y in path]
+    return path
+
+
+def _is_waypoint(stop: Any) -> bool:
+    return isinstance(stop, list) and len(stop) == 3 and all(type(value) in (int, float) for value in stop)
+
+
+def has_true_coordinates(document: dict[str, Any]) -> bool:
+    """Return whether the nodes or the paths of a valid scenario lie so far from 0, 0 that a link reveals their site.
+
+    `frontend/src/share/PositionsNote.svelte` applies the same rule.
+    """
+    nodes = [(v["x"], v["y"]) for v in document["topology"].get("nodes", ()) if "x" in v]
+    stops = [(x, y) for path in document.get("mobility", {}).get("paths", {}).values() for _, x, y in path]
+    # 0, 0 is a position without a fix.
+    return any(is_far([point for point in points if any(point)]) for points in (nodes, stops))
