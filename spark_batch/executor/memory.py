@@ -1,6 +1,6 @@
 """Calls functions in a child process that may use only so much memory, so that a call which needs more fails alone.
 
-As in a session's process, Linux refuses the allocation that would exceed the limit, and on other systems the parent measures.
+As in a session's process, Linux refuses the allocation that would exceed the limit; elsewhere the parent measures.
 The limit cannot apply to the caller's own process, because Python may crash at it, and keeps much of the memory afterwards.
 The child is forked, so it starts at once. It serves many calls, and ends with its parent.
 """

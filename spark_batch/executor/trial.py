@@ -4,6 +4,7 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 
+from engine.compiled.permission import NotCompiled, compiling_is
 from engine.core.errors import Interruption
 from engine.sweeps import Sweep
 from spark_batch.executor.limited import LimitedPlayer
@@ -38,10 +39,16 @@ def _load(player: Player, name: str, run: int, titles: Sequence[str]) -> str | N
             raise _Unannounced(title)
 
     try:
-        load_by_run(player.sweep, name, run, check)
+        if titles:
+            load_by_run(player.sweep, name, run, check)
+            return None
+        # Only a protocol has a title, so refuse all other code too.
+        with suppress(NotCompiled), compiling_is("refused"):
+            load_by_run(player.sweep, name, run, check)
+            return None
     except _Unannounced as error:
         return str(error)
-    return None
+    return "the simulator"
 
 
 def time_runs(sweep: Sweep, runs: Sequence[int], memory_mb: float | None = None) -> list[float]:
