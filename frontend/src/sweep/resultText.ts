@@ -6,7 +6,6 @@ import { rangeText } from './automatic'
 import { valueName } from './dimensions'
 import { findingOf, provisional, verdictOf } from './finding'
 import { notComparable } from './incomparable'
-import { missingRuns } from './rerun.svelte'
 import type { Result } from './result.svelte'
 import { cellsOf, fixedAxes, obstacleOf } from './results'
 
@@ -51,7 +50,7 @@ export function settingOf({ document, dims, protocol, summary }: Result, seeds: 
 export function whyEmpty(job: Job | null): string[] {
   const later = 'The chart appears with the first runs.'
   if (!job) return ['Loading the sweep']
-  const { state, reason, doing, done, outdated, yours, runs, kept_runs: kept } = job
+  const { state, reason, doing, done, outdated, yours } = job
   if (state === 'failed')
     return [
       'There are no results',
@@ -63,11 +62,6 @@ export function whyEmpty(job: Job | null): string[] {
       outdated || !yours ? '' : 'You can resume it at any time.',
     ]
   if (state === 'queued') return ['Waiting for its turn', reason ?? later]
-  if (kept)
-    return [
-      `Simulating ${missingRuns(runs, kept)}`,
-      `The chart will also have the ${plural(kept, 'finished run')}.`,
-    ]
   return doing && !done
     ? [capitalise(doing), later]
     : ['Simulating the first runs', 'The chart grows as they finish.']
