@@ -143,7 +143,9 @@ def _left_out(name: str) -> bool:
     replaced = name.startswith(("numpy/linalg/", "pydantic/v1/")) and name not in REPLACED
     tests = "tests" in name and not name.startswith(OURS)
     api = name.startswith("ringcast/") and not name.startswith(FOR_PLUGINS)
-    return licence or replaced or tests or api or name.startswith(LEFT_OUT)
+    # pip prefers chardet's wheel for Linux, which has the modules of the pure wheel beside their compiled forms.
+    compiled = name.endswith(".so") and (name.startswith("chardet/") or "__mypyc." in name)
+    return licence or replaced or tests or api or compiled or name.startswith(LEFT_OUT)
 
 
 def _packed(path: Path, name: str) -> dict[str, bytes]:
