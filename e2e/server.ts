@@ -158,7 +158,8 @@ export class Server {
   async sessions(): Promise<string[]> {
     const listed = await this.work()
     if (!listed.ok) throw this.failure(`answered ${listed.status} when asked for its sessions`)
-    return ((await listed.json()) as { id: string }[]).map(({ id }) => id)
+    const work = (await listed.json()) as { id: string; has_ended: boolean }[]
+    return work.filter(({ has_ended }) => !has_ended).map(({ id }) => id)
   }
 
   /** End and delete all sessions, as the operator can, so that the next test finds the server empty. */

@@ -20,7 +20,10 @@ def add_to(commands: argparse._SubParsersAction[Any]) -> None:
     """Add the commands `list` and `end` to the subparsers."""
     add_command(commands, "list").set_defaults(run=_list)
     end = add_command(commands, "end")
-    end.add_argument("id", help="an id that `ringcast list` prints")
+    end.add_argument("ids", nargs="+", metavar="id", help="an id that `ringcast list` prints")
+    end.add_argument(
+        "--delete", action="store_true", help="also delete a sweep's results, for all its owners"
+    )
     end.set_defaults(run=_end)
 
 
@@ -31,17 +34,18 @@ def _list(args: argparse.Namespace) -> int:
         # Visitors choose names, so control characters must not reach the terminal.
         print(f"{row['id']:18} {row['kind']:8} {row['about']:40} {row['name']!r}")
     if not rows:
-        print("No session or sweep is running.")
+        print("The server has no running session and no sweep.")
     return 0
 
 
 def _end(args: argparse.Namespace) -> int:
-    """Run `ringcast end`: ask the server to end a session or a sweep."""
-    print(_ask("DELETE", args.id))
+    """Run `ringcast end`: ask the server to end sessions and sweeps."""
+    for id in args.ids:
+        print(_ask("DELETE", id, "?delete=true" if args.delete else ""))
     return 0
 
 
-def _ask(method: str, id: str = "") -> Any:
+def _ask(method: str, id: str = "", query: str = "") -> Any:
     """Send a request for /api/work to the server that uses the data folder, and return its JSON. Raises ScenarioError.
 
     `id` names one session or sweep. The server's URL and the operator's key come from the lock file in that folder.
@@ -64,7 +68,7 @@ def _ask(method: str, id: str = "") -> Any:
         connection = HTTPSConnection(url.netloc, timeout=TIMEOUT_S, context=context)
     try:
         with closing(connection):
-            path = f"/api/work/{quote(id)}" if id else "/api/work"
+            path = f"/api/work/{quote(id)}{query}" if id else "/api/work"
             connection.request(method, path, headers={"Authorization": f"Bearer {key}"})
             response = connection.getresponse()
             answer = json.load(response)

@@ -1,19 +1,29 @@
-"""Identifies the browser that owns a sweep, by a random cookie that is set when it starts its first sweep.
+"""Identifies the sender of a request about sweeps, by a random cookie that is set when it starts its first sweep.
 
-Other browsers may look at a sweep, but only the one that started it may cancel or delete it. A page whose cookies
-are denied sends an id of its own in a header, which lasts until the page is closed.
+A page whose cookies are denied sends an id of its own in a header, which lasts until the page is closed.
 """
 
 import secrets
+from dataclasses import replace
+from hashlib import sha256
 from typing import Annotated
 
 from fastapi import Cookie, Depends, Header, Request, Response
+from starlette.requests import HTTPConnection
+
+from backend.http.addresses import is_loopback
+from backend.http.rate_limits import BROWSER, networks_of
+from backend.http.services import Server
+from backend.http.this_machine import is_from_this_machine
+from backend.jobs.owners import Caller
 
 COOKIE = "ringcast-visitor"
 MAX_AGE_S = 365 * 24 * 3600
 
 
-async def _visitor(
+async def _caller(
+    server: Server,
+    connection: HTTPConnection,
     cookie: Annotated[
         str | None, Cookie(alias=COOKIE, max_length=64, description="set when the first sweep is started")
     ] = None,
@@ -21,21 +31,28 @@ async def _visitor(
         str | None,
         Header(alias=COOKIE, pattern=r"^[0-9a-f]{32}$", description="a random id, used without the cookie"),
     ] = None,
-) -> str | None:
-    """Return the browser's id from the cookie or else the header, or None if it has neither."""
-    return cookie or header
+) -> Caller:
+    """Return the sender of the request, whose id comes from the cookie or else from the header."""
+    client = connection.scope.get(BROWSER) or networks_of(connection.scope)[0]
+    is_at_machine = is_from_this_machine(connection, server.settings)
+    return Caller(
+        id=cookie or header,
+        client=sha256(client.encode()).hexdigest()[:16],
+        is_at_machine=is_at_machine,
+        is_only_user=is_at_machine and is_loopback(server.host),
+    )
 
 
-Visitor = Annotated[str | None, Depends(_visitor)]
+Sender = Annotated[Caller, Depends(_caller)]
 
 
-def ensure_id(visitor: str | None, request: Request, response: Response) -> str:
-    """Return the browser's id, creating one if necessary. If the request has no id cookie, set it on the response."""
-    id = visitor or secrets.token_urlsafe(24)
+def with_id(caller: Caller, request: Request, response: Response) -> Caller:
+    """Return the caller with an id, which is new if necessary. If the request has no id cookie, set it on the response."""
+    id = caller.id or secrets.token_urlsafe(24)
     if not request.cookies.get(COOKIE):
         secure = request.url.scheme == "https"
         path = request.app.state.ringcast.settings.public_path("/api/sweeps")
         response.set_cookie(
             COOKIE, id, max_age=MAX_AGE_S, path=path, secure=secure, httponly=True, samesite="strict"
         )
-    return id
+    return replace(caller, id=id)

@@ -3,11 +3,12 @@
 import gc
 
 from backend.http.unparsed import Body
-from backend.jobs import estimate, values
+from backend.jobs import decisions, estimate, values
 from backend.jobs.limits import load_within_limits
 from backend.jobs.schemas import SweepAutomatic, SweepDocument, SweepEstimate, SweepValues
 from backend.jobs.submission import Submission
 from backend.settings import Settings
+from engine.sweeps import Sweep
 from engine.sweeps.public import public_sweep
 
 CHECK_S = 10.0
@@ -17,14 +18,22 @@ SAMPLES_S = 4.0
 
 
 def checked(body: Body, settings: Settings) -> Submission:
-    """Check a sweep that is to be stored, where all visitors can read it. Raises ScenarioError or Refusal."""
-    return Submission.of(load_within_limits(public_sweep(body.parsed(SweepDocument)), settings))
+    """Check a sweep that is to be stored, where anybody with its address can read it. Raises ScenarioError or Refusal."""
+    return Submission.of(_loaded(public_sweep(body.parsed(SweepDocument)), settings))
 
 
 def checked_and_sized(body: Body, settings: Settings) -> tuple[Submission, SweepEstimate]:
     """Check a sweep, and also return the estimate that applies if its sample runs exceed a limit."""
-    sweep = load_within_limits(body.parsed(SweepDocument), settings)
+    sweep = _loaded(body.parsed(SweepDocument), settings)
     return Submission.of(sweep), estimate.without_samples(sweep, settings.master)
+
+
+def _loaded(document: SweepDocument, settings: Settings) -> Sweep:
+    """Load a sweep that the server can run, and whose goal it can answer. Raises ScenarioError."""
+    sweep = load_within_limits(document, settings)
+    if sweep.goal:
+        decisions.check_points(sweep)
+    return sweep
 
 
 def sampled(submission: Submission, master: str, warm: bool, kept_runs: int) -> SweepEstimate:

@@ -11,13 +11,14 @@ from pathlib import Path
 
 from backend.errors import Refusal
 from backend.jobs.earlier import current_summary, has_old_summary, rows_version, summary_lags
-from backend.jobs.submission import Submission
+from backend.jobs.submission import Submission, goal_text
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
+from engine.sweeps.goal import SweepGoal, load_goal
 from engine.sweeps.growth import growth
 from engine.sweeps.public import public_sweep
 from engine.sweeps.stored_goal import keep_goal, read_goal
@@ -31,7 +32,7 @@ BEING_DELETED = re.compile(re.escape(DELETED) + r"[0-9a-f]{16}(-\d+)*")
 
 
 def make(root: Path, id: str, sweep: Sweep) -> None:
-    """Make the folder of a sweep, unless it exists. Only a new folder gets the sweep's goal. Raises OSError."""
+    """Make the folder of a sweep, unless it exists. Only a new folder gets the sweep's goal. Raises OSError, Refusal."""
     is_new = not (root / id).exists()
     try:
         if (folder := Folder(root / id)).claim(sweep):
@@ -39,6 +40,8 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
     except (OSError, ScenarioError) as error:
         if is_new:  # the next attempt would take a half-made folder for a complete folder
             shutil.rmtree(root / id, ignore_errors=True)
+        elif isinstance(error, ScenarioError):
+            raise Refusal(503, "sweep", id, "another name for the sweep", error.problem, retry_s=60) from None
         raise OSError(f"{root / id} cannot be made: {error}") from None
 
 
@@ -96,6 +99,21 @@ def format_warning_of(root: Path, id: str) -> str | None:
         return Folder(root / id).format_warning()
     except OSError, ScenarioError:  # reading the results will report the error
         return None
+
+
+def goal_of(root: Path, id: str, text: str | None = None) -> SweepGoal | None:
+    """Return the goal in the JSON `text`, or for None the goal in the folder. An empty text is no goal."""
+    if text is None:
+        return read_goal(Folder(root / id))
+    return load_goal(text) if text else None
+
+
+def stored_goal(root: Path, id: str) -> str:
+    """Return the goal in a folder, as `goal_text` writes it."""
+    try:
+        return goal_text(goal_of(root, id))
+    except OSError:  # reading the results will report the error
+        return ""
 
 
 def sweep_of(root: Path, id: str) -> Sweep:
@@ -226,7 +244,7 @@ def _check_summary(path: Path, digest: str) -> None:
     Folder(path).read_summary()
 
 
-def read_document(root: Path, id: str) -> bytes:
-    """The sweep document with its goal, but without the geographic origins that an earlier version may have stored."""
-    document, goal = json.loads((root / id / "sweep.json").read_bytes()), read_goal(Folder(root / id))
+def read_document(root: Path, id: str, own_goal: str | None = None) -> bytes:
+    """The sweep document with the goal that `goal_of` gives, without any origin that an earlier version has stored."""
+    document, goal = json.loads((root / id / "sweep.json").read_bytes()), goal_of(root, id, own_goal)
     return dump(public_sweep(document) | ({"goal": goal.plain} if goal else {}))

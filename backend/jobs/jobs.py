@@ -3,11 +3,12 @@
 Sweeps live in memory, on the event loop. Threads use the database and the disk, and workers parse documents and results.
 A new server queues the jobs that were running when the last one stopped, unless another engine version began them.
 `backend.jobs.scheduler` explains how jobs run.
+
+A sweep belongs to everybody who has started it. It runs while an owner wants it, and is stored while it has an owner.
 """
 
 import asyncio
 import logging
-import secrets
 import sqlite3
 import time
 from collections.abc import AsyncIterator, Callable, Iterator, Sequence
@@ -22,6 +23,7 @@ from backend.errors import Refusal
 from backend.jobs import folders, results
 from backend.jobs.job import SweepJob
 from backend.jobs.limits import check_disk, check_queue, check_spark, check_sweeps
+from backend.jobs.owners import Caller
 from backend.jobs.scheduler import Scheduler
 from backend.jobs.schemas import Job
 from backend.jobs.submission import Submission
@@ -31,6 +33,7 @@ from backend.storage.store import Store
 from backend.system.work import OverLimit, Work
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_printable
+from engine.documents.wording import plural
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.versions import other_engine
 
@@ -40,6 +43,7 @@ T = TypeVar("T")
 
 TURN_S = 0.5
 SAVE_INTERVAL_S = 2.0
+WANTED_BY_OTHERS = "it continues for the others who have started it"
 
 
 class Jobs:
@@ -67,7 +71,8 @@ class Jobs:
         for entry in await self._in_thread(self._database, self._load_entries):
             engine = await self._in_thread(self._readers, folders.engine_of, self.root, entry.id)
             warning = await self._in_thread(self._readers, folders.format_warning_of, self.root, entry.id)
-            job = self.all[entry.id] = SweepJob(entry, engine, warning)
+            goal = await self._in_thread(self._readers, folders.stored_goal, self.root, entry.id)
+            job = self.all[entry.id] = SweepJob(entry, engine, warning, goal)
             # A sweep that another engine version began cannot be continued, because its runs would not be comparable.
             if job.outdated and not job.ended:
                 self.scheduler.set_state(job, "cancelled", other_engine(engine))
@@ -139,7 +144,7 @@ class Jobs:
 
     async def _save(self) -> None:
         """Write changed entries into the database."""
-        changed = [job for job in self.all.values() if job.unsaved]
+        changed = [job for job in self.all.values() if job.unsaved and job.has_folder and not job.deleted]
         for job in changed:
             job.unsaved = False
         if not changed:
@@ -198,24 +203,19 @@ class Jobs:
     def find(self, id: str) -> SweepJob:
         """The job with this id. Raises Refusal."""
         job = self.all.get(id)
-        if job is None:
+        if job is None or job.deleted:
             raise unknown_sweep(id)
         return job
 
-    def check_owner(self, id: str, visitor: str | None) -> None:
-        """Raises Refusal unless the visitor started the sweep."""
-        if not is_owner(self.find(id).entry.owner, visitor):
-            allowed = "the browser that it was started from; a copy of it can be started from anywhere"
-            raise Refusal(403, "sweep", id, allowed, "this sweep was started by another user")
-
-    def describe(self, job: SweepJob, visitor: str | None) -> Job:
-        """Return the state of a job as the HTTP API shows it to this visitor."""
-        entry = job.entry
-        queued, running = entry.state == "queued", entry.state == "running"
+    def describe(self, job: SweepJob, caller: Caller) -> Job:
+        """Return the state of a job as the HTTP API shows it to this caller."""
+        entry, state = job.entry, job.state_for(caller)
+        queued, running = state == "queued", state == "running"
+        reason = entry.reason if state == entry.state else WANTED_BY_OTHERS
         return Job(
             id=entry.id,
             name=as_printable(entry.name),
-            state=entry.state,
+            state=state,
             made=datetime.fromtimestamp(entry.made, UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
             runs=entry.runs,
             points=entry.points,
@@ -226,59 +226,78 @@ class Jobs:
             left_s=job.left_s if running else None,
             doing=job.doing if running else None,
             queue_place=self.scheduler.queue().index(job) + 1 if queued else None,
-            reason=entry.reason or (self.scheduler.waiting_reason(job) if queued else None),
+            reason=reason or (self.scheduler.waiting_reason(job) if queued else None),
             summary_version=entry.summary_version,
-            yours=is_owner(entry.owner, visitor),
+            yours=job.owner(caller) is not None,
+            has_own_goal=job.goal_of(caller) is not None,
             engine=job.engine,
             outdated=job.outdated,
             format_warning=job.format_warning,
         )
 
-    def describe_all(self, visitor: str | None) -> list[Job]:
-        """The states of all jobs, the newest first."""
-        newest_first = sorted(self.all.values(), key=lambda job: -job.entry.made)
-        return [self.describe(job, visitor) for job in newest_first]
+    def describe_all(self, caller: Caller) -> list[Job]:
+        """The states of the jobs that the caller may list, the newest first."""
+        listed = [job for job in self.all.values() if caller.is_only_user or job.owner(caller)]
+        return [self.describe(job, caller) for job in sorted(listed, key=lambda job: -job.entry.made)]
 
     # --- requests
 
-    async def submit(self, sweep: Submission, owner: str) -> tuple[SweepJob, bool]:
-        """Queue a sweep, unless the server has a job for it with this engine version. Return the job and whether it is new.
+    async def submit(self, sweep: Submission, caller: Caller) -> tuple[SweepJob, bool]:
+        """Make the caller an owner of a sweep. Return its job, and whether that is new. Raises Refusal at a limit.
 
-        `owner` is the id of the visitor who submits it.
+        A job is new unless the server has one for the sweep with this engine version.
         If the sweep has all runs of another sweep, it gets a copy of that sweep's finished runs. The other
-        sweep stays as it is, because it may belong to another visitor, and links to it must keep working.
-        Raises Refusal if the sweep would exceed a limit.
+        sweep stays as it is, because it may have other owners, and links to it must keep working.
         """
-        id = self._id_of(sweep, owner)
-        if id in self.all:
-            return self.all[id], False
-        self._check_counts()
-        smaller_sweep = await self._included_in(sweep)
-        await self._check_disk(sweep.mb + (smaller_sweep.mb if smaller_sweep else 0))
-        if id in self.all:  # somebody submitted the same sweep meanwhile
-            return self.all[id], False
-        self._check_counts()
-        job = self.all[id] = SweepJob.new(id, sweep, time.time(), owner)
-        try:
-            await self.work.call(folders.make_for, self.root, id, sweep)
-            await self._in_thread(self._database, self._table.save, job.entry)
-        except Exception:  # such as a busy server or a full disk
-            self.all.pop(id, None)
-            raise
-        if smaller_sweep:
-            with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
-                finished, failed = smaller_sweep.done, smaller_sweep.failed
-                if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id):
-                    job.kept_runs = job.entry.done = finished
-                    job.entry.failed = failed
-        if job.deleted:  # while its folder was being made
-            await self._remove(id)
-            raise unknown_sweep(id)
-        job.has_folder = True
-        # Unless the job was cancelled meanwhile, set its state again, which wakes the scheduler and notifies the watchers.
-        if job.entry.state == "queued":
-            self.scheduler.set_state(job, "queued")
-        return job, True
+        while True:
+            id = self._id_of(sweep, caller)
+            if (job := self.all.get(id)) is not None:
+                async with job.lock:
+                    if not job.deleted:
+                        await self._join(job, sweep, caller)
+                        return job, False
+                continue
+            self._check_counts(caller)
+            smaller_sweep = await self._included_in(sweep)
+            await self._check_disk(sweep.mb + (smaller_sweep.mb if smaller_sweep else 0))
+            if id not in self.all:  # or else somebody has submitted the same sweep meanwhile
+                self._check_counts(caller)
+                return await self._create(id, sweep, caller, smaller_sweep), True
+
+    async def _join(self, job: SweepJob, sweep: Submission, caller: Caller) -> None:
+        """Add the caller to the owners of a stored sweep. A stopped sweep continues for a new owner."""
+        if job.owner(caller) is None:
+            await self._continue(job, caller)
+        job.add_owner(caller, sweep.goal)
+        await self._save()
+
+    async def _create(
+        self, id: str, sweep: Submission, caller: Caller, smaller_sweep: Entry | None
+    ) -> SweepJob:
+        """Store and queue a new sweep, with the finished runs of a smaller sweep."""
+        job = self.all[id] = SweepJob.new(id, sweep, time.time())
+        job.add_owner(caller, sweep.goal)
+        async with job.lock:
+            try:
+                await self.work.call(folders.make_for, self.root, id, sweep)
+                await self._in_thread(self._database, self._table.save, job.entry)
+            except BaseException:  # such as a busy server or a full disk
+                job.deleted = True
+                del self.all[id]
+                job.notify()
+                raise
+            try:
+                if smaller_sweep:
+                    with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
+                        finished, failed = smaller_sweep.done, smaller_sweep.failed
+                        if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id):
+                            job.kept_runs = job.entry.done = finished
+                            job.entry.failed = failed
+            finally:
+                job.has_folder = True
+                job.notify()
+                self.scheduler.notify_queue()
+        return job
 
     async def kept_runs(self, sweep: Submission) -> int:
         """Return how many finished runs the sweep would reuse if it were submitted."""
@@ -300,79 +319,118 @@ class Jobs:
                 return similar[found]
         return None
 
-    def _id_of(self, sweep: Submission, visitor: str) -> str:
+    def _id_of(self, sweep: Submission, caller: Caller) -> str:
         """Return the id under which a submitted sweep is stored, which is normally the hash of its document.
 
-        If results of another engine version have that id already, the current engine version is appended. If another
-        visitor's stopped sweep has it, which this visitor cannot resume, a number is appended.
+        If results of another engine version have that id already, the current engine version is appended, and after
+        that a number. Of several stored sweeps with this document, the caller's own comes first.
         """
-        same = {
-            id: job.entry
-            for id, job in self.all.items()
-            if folders.document_id(id) == sweep.hash and not job.outdated
-        }
-        usable = [id for id, entry in same.items() if entry.state not in ("cancelled", "failed")]
-        usable += [id for id, entry in same.items() if is_owner(entry.owner, visitor)]
-        if usable:
-            return usable[0]
-        first = (sweep.hash,) if same else (sweep.hash, folders.id_with_engine(sweep.hash))
-        return next(id for id in chain(first, (f"{sweep.hash}-{k}" for k in count(2))) if id not in self.all)
+        same = [
+            job for id, job in self.all.items() if folders.document_id(id) == sweep.hash and not job.outdated
+        ]
+        if same:
+            return min(same, key=lambda job: (job.owner(caller) is None, -job.entry.done)).entry.id
+        ids = chain((sweep.hash, folders.id_with_engine(sweep.hash)), (f"{sweep.hash}-{k}" for k in count(2)))
+        return next(id for id in ids if id not in self.all)
 
-    async def resume(self, id: str) -> SweepJob:
-        """Queue a cancelled or failed sweep again. Finished runs are kept. Raises Refusal."""
+    @asynccontextmanager
+    async def _changing(self, id: str, caller: Caller | None) -> AsyncIterator[tuple[SweepJob, list[str]]]:
+        """Yield a job and the ids of the owners for whom the caller acts. Raises Refusal.
+
+        Without a caller, the operator acts for all owners. No other request changes the job meanwhile.
+        """
         job = self.find(id)
-        if job.entry.state in ("cancelled", "failed"):
-            if job.outdated:
-                allowed = "starting its document again as a new sweep; the old results stay readable"
-                raise Refusal(409, "sweep", id, allowed, other_engine(job.engine))
-            await self.read(id, folders.check_plugins)
-            check_spark()
-            check_queue(self.settings, len(self.scheduler.queue()))
-            await self._check_disk(job.expected_mb)
-        if job.entry.state in ("cancelled", "failed") and not job.deleted:  # it may have changed meanwhile
-            # Forget earlier crashes of the batch process, and put the job at the end of the queue.
-            job.entry.tries = 0
-            job.entry.queued = time.time()
-            self.scheduler.retry_start()
-            self.scheduler.set_state(job, "queued")
+        async with job.lock:
+            if job.deleted:
+                raise unknown_sweep(id)
+            if caller:
+                job.check_owner(caller)
+            yield job, caller.ids if caller else list(job.entry.owners)
+
+    async def resume(self, id: str, caller: Caller) -> SweepJob:
+        """Continue a cancelled or failed sweep for an owner. Finished runs are kept. Raises Refusal."""
+        async with self._changing(id, caller) as (job, ids):
+            await self._continue(job, caller)
+            job.set_cancelled(ids, False)
         return job
 
-    async def cancel(self, id: str) -> SweepJob:
-        """Stop a sweep and wait until no more runs are simulated. Finished runs are kept."""
-        job = self.find(id)
+    async def _continue(self, job: SweepJob, caller: Caller) -> None:
+        """Queue a job again if it is cancelled or has failed. Raises Refusal."""
+        if job.entry.state not in ("cancelled", "failed"):
+            return
+        if job.outdated:
+            allowed = "starting its document again as a new sweep; the old results stay readable"
+            raise Refusal(409, "sweep", job.entry.id, allowed, other_engine(job.engine))
+        await self.read(job.entry.id, folders.check_plugins)
+        check_spark()
+        await self._check_disk(job.expected_mb)
+        self._check_queue(caller)
+        # Forget earlier crashes of the batch process, and put the job at the end of the queue.
+        job.entry.tries = 0
+        job.entry.queued = time.time()
+        self.scheduler.retry_start()
+        self.scheduler.set_state(job, "queued")
+
+    async def cancel(self, id: str, caller: Caller | None) -> SweepJob:
+        """Cancel a sweep for an owner, or without a caller for all owners. Finished runs are kept. Raises Refusal."""
+        async with self._changing(id, caller) as (job, ids):
+            if not job.ended:
+                job.set_cancelled(ids, True)
+                await self._stop_unless_wanted(job)
+        return job
+
+    async def _stop_unless_wanted(self, job: SweepJob) -> None:
+        """Stop a job that no owner wants, and wait until no more runs are simulated."""
+        if job.is_wanted:
+            return
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "cancelled")
         elif job.entry.state == "running":
             await self.scheduler.cancel(job)
-        return job
 
-    async def delete(self, id: str) -> None:
-        """Delete a sweep and its results. Raises Refusal if they stay on disk."""
-        job = await self.cancel(id)
-        if self.all.pop(id, None) is None:
-            raise unknown_sweep(id)
-        job.deleted = True
+    async def delete(self, id: str, caller: Caller | None) -> None:
+        """Take a sweep from an owner, or without a caller from all owners. Its results go with the last owner.
+
+        Raises Refusal, also if the results stay on disk.
+        """
+        async with self._changing(id, caller) as (job, ids):
+            job.set_cancelled(ids, True)
+            await self._stop_unless_wanted(job)
+            if job.entry.owners.keys() - ids:
+                job.remove_owners(ids)
+                await self._save()
+            else:
+                await self._remove(job)
+
+    async def _remove(self, job: SweepJob) -> None:
+        """Delete the database entry and the folder of a stopped job. Its id stays taken until then. Raises Refusal."""
+        id, job.deleted = job.entry.id, True
         try:
-            await self._remove(id)
-        except (OSError, sqlite3.Error) as error:
+            await self._in_thread(self._database, self._table.delete, id)
+            await self._in_thread(self._readers, folders.remove, self.root, id)
+        except BaseException as error:
             job.deleted, job.unsaved = False, True
-            self.all.setdefault(id, job)
-            message = f"the sweep could not be deleted: {error}"
-            raise Refusal(503, "sweep", id, "another attempt later", message, retry_s=60) from None
-        finally:
-            job.notify()
-            self.scheduler.notify_queue()
+            if isinstance(error, OSError | sqlite3.Error):
+                message = f"the sweep could not be deleted: {error}"
+                raise Refusal(503, "sweep", id, "another attempt later", message, retry_s=60) from None
+            raise
+        del self.all[id]
+        job.notify()
 
-    async def _remove(self, id: str) -> None:
-        """Delete the database entry and the folder of a sweep."""
-        await self._in_thread(self._database, self._table.delete, id)
-        await self._in_thread(self._readers, folders.remove, self.root, id)
-
-    def _check_counts(self) -> None:
-        """Raise Refusal if Spark is unavailable, or if the server already has too many stored or queued sweeps."""
+    def _check_counts(self, caller: Caller) -> None:
+        """Raise Refusal if Spark is unavailable, or if the server or the caller has too many stored or queued sweeps."""
         check_spark()
         check_sweeps(self.settings, len(self.all))
-        check_queue(self.settings, len(self.scheduler.queue()))
+        remedy = "another attempt after you have deleted some of your sweeps"
+        check_share(caller, list(self.all.values()), self.settings.max_sweeps, "stored", remedy)
+        self._check_queue(caller)
+
+    def _check_queue(self, caller: Caller) -> None:
+        """Raise Refusal if the queue has no slot for the caller."""
+        queue = self.scheduler.queue()
+        check_queue(self.settings, len(queue))
+        remedy = "another attempt in a few minutes"
+        check_share(caller, queue, self.settings.max_sweeps_queued, "waiting", remedy)
 
     async def _check_disk(self, mb: float) -> None:
         """Raise Refusal if `mb` more megabytes of results do not fit beside those of the other sweeps."""
@@ -386,6 +444,11 @@ def unknown_sweep(id: str) -> Refusal:
     return Refusal(404, "sweep", id, "the id of a sweep on this server", "there is no such sweep")
 
 
-def is_owner(owner: str, visitor: str | None) -> bool:
-    """Whether the visitor is the owner. A sweep without an owner belongs to everybody."""
-    return not owner or (visitor is not None and secrets.compare_digest(owner.encode(), visitor.encode()))
+def check_share(caller: Caller, jobs: list[SweepJob], slots: int, kind: str, remedy: str) -> None:
+    """Raise Refusal if the caller holds as many of the slots as these jobs leave free, and so at most half of them."""
+    held = sum(job.is_held_by(caller) for job in jobs)
+    if held >= slots - len(jobs) and not caller.is_only_user:
+        message = (
+            f"you have {plural(held, f'{kind} sweep')}, and the remaining slots are kept for other users"
+        )
+        raise Refusal(503, "sweeps", held, remedy, message, retry_s=60)

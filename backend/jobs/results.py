@@ -38,7 +38,6 @@ from engine.sweeps.problems import unfinished
 from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
-from engine.sweeps.stored_goal import read_goal
 from engine.sweeps.warnings import titled_text
 
 if TYPE_CHECKING:
@@ -257,8 +256,8 @@ def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
 # --- exports
 
 
-def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
-    """Stream all finished rows in the order of the runs. `form` is "csv" or "parquet"."""
+def export_rows(root: Path, id: str, form: str, own_goal: str | None = None) -> Iterator[bytes]:
+    """Stream all finished rows in the order of the runs. `form` is "csv" or "parquet", which includes the goal."""
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
@@ -274,7 +273,7 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
         return parquet.as_csv(
             tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
         )
-    document = public_sweep(replace(sweep, goal=read_goal(folder)).with_goal)
+    document = public_sweep(replace(sweep, goal=folders.goal_of(root, id, own_goal)).with_goal)
     return parquet.as_parquet(
         tables,
         columns,

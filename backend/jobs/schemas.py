@@ -51,7 +51,10 @@ class Job(BaseModel):
         default=0, description="runs copied from a smaller sweep, which `done` counts as the job reaches them"
     )
     summary_version: int = Field(0, description="increases whenever GET …/summary has changed")
-    yours: bool = Field(description="whether this browser may cancel, resume and delete it")
+    yours: bool = Field(description="whether this browser owns it, and may cancel, resume and delete it")
+    has_own_goal: bool = Field(
+        False, description="whether this browser's goal differs from the goal that readers of the address get"
+    )
     engine: str = Field(ENGINE_VERSION, description="the engine version of its results")
     outdated: bool = Field(
         False, description="the server has another engine: start the sweep again to get its results"

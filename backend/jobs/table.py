@@ -3,8 +3,13 @@
 Each sweep's folder has its document and results, which is enough to restore a lost table.
 """
 
-from dataclasses import astuple, dataclass, fields
+import json
+import sqlite3
+from contextlib import suppress
+from dataclasses import dataclass, field, fields
+from typing import Any
 
+from backend.jobs.owners import OPERATOR, Owner
 from backend.jobs.schemas import SweepState
 from backend.storage.store import Store
 
@@ -13,11 +18,9 @@ CREATE TABLE IF NOT EXISTS sweeps (
     id TEXT PRIMARY KEY, name TEXT NOT NULL, state TEXT NOT NULL, made REAL NOT NULL, queued REAL NOT NULL,
     runs INTEGER NOT NULL, points INTEGER NOT NULL, done INTEGER NOT NULL, failed INTEGER NOT NULL,
     tries INTEGER NOT NULL, reason TEXT, summary_version INTEGER NOT NULL, mb REAL NOT NULL,
-    owner TEXT NOT NULL DEFAULT ''
+    owners TEXT NOT NULL
 ) STRICT
 """
-NEW_COLUMNS = {"owner": "ALTER TABLE sweeps ADD COLUMN owner TEXT NOT NULL DEFAULT ''"}
-"""Columns that tables of earlier versions lack."""
 
 
 @dataclass
@@ -25,7 +28,7 @@ class Entry:
     """The database row of one sweep.
 
     made, queued: seconds since 1970. tries: how often the batch process died while running the sweep. mb: the estimated
-    size of its results. owner: the visitor who started it, empty if unknown.
+    size of its results. owners: by their ids. The dict is replaced instead of changed, because a thread may be saving it.
     """
 
     id: str
@@ -41,10 +44,10 @@ class Entry:
     reason: str | None = None
     summary_version: int = 0
     mb: float = 0.0
-    owner: str = ""
+    owners: dict[str, Owner] = field(default_factory=lambda: {OPERATOR: Owner()})
 
 
-COLUMNS = ", ".join(field.name for field in fields(Entry))
+COLUMNS = [column.name for column in fields(Entry)]
 
 
 class Table:
@@ -52,29 +55,65 @@ class Table:
 
     def __init__(self, store: Store) -> None:
         self.store = store
-        with store.database() as db:
-            db.execute(TABLE)
-            existing = {row[1] for row in db.execute("PRAGMA table_info(sweeps)")}
-            for column, change in NEW_COLUMNS.items():
-                if column not in existing:
-                    db.execute(change)
+        # On a full disk, a table of schema 1 stays as it is until the first `save` that finds room.
+        with suppress(sqlite3.OperationalError), store.database() as db:
+            _make_current(db)
 
     def all(self) -> list[Entry]:
         """All entries, the oldest first."""
         with self.store.database() as db:
-            rows = db.execute(f"SELECT {COLUMNS} FROM sweeps ORDER BY made").fetchall()
-        return [Entry(*row) for row in rows]
+            return _read(db)
 
     def save(self, *entries: Entry) -> None:
         """Insert or replace entries."""
-        marks = ", ".join("?" * len(fields(Entry)))
         with self.store.database() as db:
-            db.executemany(
-                f"INSERT OR REPLACE INTO sweeps ({COLUMNS}) VALUES ({marks})",
-                [astuple(entry) for entry in entries],
-            )
+            _make_current(db)
+            _write(db, *entries)
 
     def delete(self, id: str) -> None:
         """Delete an entry."""
         with self.store.database() as db:
             db.execute("DELETE FROM sweeps WHERE id = ?", (id,))
+
+
+def _make_current(db: sqlite3.Connection) -> None:
+    """Create the table, or replace a table of schema 1.
+
+    The columns tell the schema, because a rescued database has lost its version number.
+    """
+    db.execute(TABLE)
+    if "owners" in {row[1] for row in db.execute("PRAGMA table_info(sweeps)")}:
+        return
+    db.execute("BEGIN IMMEDIATE")
+    with db:  # commits, or rolls back after an error
+        entries = _read(db)
+        db.execute("DROP TABLE sweeps")
+        db.execute(TABLE)
+        _write(db, *entries)
+
+
+def _read(db: sqlite3.Connection) -> list[Entry]:
+    """Return the entries of a table of any schema, the oldest first."""
+    rows = db.execute("SELECT * FROM sweeps ORDER BY made")
+    names = [column[0] for column in rows.description]
+    return [_entry(dict(zip(names, row, strict=True))) for row in rows]
+
+
+def _entry(row: dict[str, Any]) -> Entry:
+    """Convert a row. The operator owns a sweep whose owners are unknown or unreadable."""
+    if "owners" not in row:  # schema 1 has at most one owner, whose goal is in the folder
+        owners = {row.pop("owner", OPERATOR): Owner(has_cancelled=row["state"] == "cancelled")}
+        return Entry(**row, owners=owners)
+    text, entry = row.pop("owners"), Entry(**row)
+    with suppress(ValueError, TypeError, AttributeError):
+        entry.owners = {id: Owner(**owner) for id, owner in json.loads(text).items()}
+    return entry
+
+
+def _write(db: sqlite3.Connection, *entries: Entry) -> None:
+    """Insert or replace the rows of entries."""
+    marks = ", ".join(f":{column}" for column in COLUMNS)
+    db.executemany(
+        f"INSERT OR REPLACE INTO sweeps ({', '.join(COLUMNS)}) VALUES ({marks})",
+        [vars(entry) | {"owners": json.dumps(entry.owners, default=vars)} for entry in entries],
+    )

@@ -15,7 +15,7 @@ from engine.core.errors import ScenarioError
 
 log = logging.getLogger("ringcast")
 
-SCHEMA = 1
+SCHEMA = 2
 HAS_STRICT = sqlite3.sqlite_version_info >= (3, 37)
 """Whether SQLite knows STRICT tables, which check the types of values. Older versions cannot read such a file."""
 _DAMAGE = re.compile("unsupported file format|Could not decode")

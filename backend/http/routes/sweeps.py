@@ -15,7 +15,7 @@ from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
 from backend.http import sweep_checks
-from backend.http.browser_id import Visitor, ensure_id
+from backend.http.browser_id import Sender, with_id
 from backend.http.departure import uninterrupted
 from backend.http.downloads import Download
 from backend.http.errors import refusals
@@ -26,8 +26,9 @@ from backend.http.sweep_checks import CHECK_S, SAMPLES_S
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.http.unparsed import Unparsed, described
 from backend.jobs import decisions, folders, networks, results
-from backend.jobs.job import SweepJob
+from backend.jobs.job import ENDED, SweepJob
 from backend.jobs.limits import spark_advice
+from backend.jobs.owners import Caller
 from backend.jobs.schemas import (
     Job,
     SweepAutomatic,
@@ -130,16 +131,14 @@ async def automatic(server: Server, body: Unparsed) -> SweepAutomatic:
     responses={**refusals(413, 503), **REFUSED, 200: KNOWN},
     openapi_extra=DOCUMENT,
 )
-async def create(
-    server: Server, request: Request, response: Response, body: Unparsed, visitor: Visitor = None
-) -> Job:
-    """Queue a sweep. The same document gives the same sweep, which is run only once per engine version.
+async def create(server: Server, request: Request, response: Response, body: Unparsed, caller: Sender) -> Job:
+    """Start a sweep, and own it. The same document gives the same sweep, which is run only once per engine version.
 
     A document that only adds seeds or values gives a new sweep, which reuses the finished runs of the earlier sweep.
-    So does the document of a sweep that another visitor has cancelled, or that has failed.
+    A sweep that other owners have cancelled, or that has failed, continues for a new owner.
     """
     sweep = await server.work.call(sweep_checks.checked, body, server.settings, most_s=CHECK_S)
-    owner = ensure_id(visitor, request, response)
+    owner = with_id(caller, request, response)
     with uninterrupted():
         job, new = await server.jobs.submit(sweep, owner)
     response.status_code = 201 if new else 200
@@ -147,22 +146,21 @@ async def create(
 
 
 @router.get("", Where.SERVER, Cost.FREE)
-async def listed(server: Server, visitor: Visitor = None) -> list[Job]:
-    """All sweeps on this server, the newest first."""
-    return server.jobs.describe_all(visitor)
+async def listed(server: Server, caller: Sender) -> list[Job]:
+    """The caller's sweeps, the newest first. A server that only this machine can reach lists all sweeps."""
+    return server.jobs.describe_all(caller)
 
 
 @router.get("/{id}", Where.SERVER, Cost.FREE, responses=refusals(404))
-async def info(server: Server, id: Id, visitor: Visitor = None) -> Job:
+async def info(server: Server, id: Id, caller: Sender) -> Job:
     """The state of a sweep."""
-    return server.jobs.describe(server.jobs.find(id), visitor)
+    return server.jobs.describe(server.jobs.find(id), caller)
 
 
 @router.post("/{id}/cancel", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
-async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
-    """Stop a sweep. Finished runs are kept. A sweep that has ended does not change."""
-    server.jobs.check_owner(id, visitor)
-    return server.jobs.describe(await server.jobs.cancel(id), visitor)
+async def cancel(server: Server, id: Id, caller: Sender) -> Job:
+    """Stop a sweep, unless another owner still wants it. Finished runs are kept. A sweep that has ended does not change."""
+    return server.jobs.describe(await server.jobs.cancel(id, caller), caller)
 
 
 @router.post(
@@ -172,17 +170,15 @@ async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
     dependencies=NEEDS_KEY,
     responses=refusals(404, 409, 503) | REFUSED,
 )
-async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
+async def resume(server: Server, id: Id, caller: Sender) -> Job:
     """Continue a sweep that was cancelled or failed. Finished runs are not repeated."""
-    server.jobs.check_owner(id, visitor)
-    return server.jobs.describe(await server.jobs.resume(id), visitor)
+    return server.jobs.describe(await server.jobs.resume(id, caller), caller)
 
 
 @router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 503))
-async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
-    """Delete a sweep and its results."""
-    server.jobs.check_owner(id, visitor)
-    await server.jobs.delete(id)
+async def delete(server: Server, id: Id, caller: Sender) -> SweepGone:
+    """Give up a sweep. Its results are deleted when its last owner does that."""
+    await server.jobs.delete(id, caller)
     return SweepGone(id=id)
 
 
@@ -220,9 +216,9 @@ def _answers(model: Any) -> dict[str, Any]:
 
 
 @router.get("/{id}/document", Where.SERVER, Cost.FREE, **_answers(SweepDocument))
-async def document(server: Server, id: Id) -> Response:
-    """The sweep document, in its canonical form."""
-    return _json(await server.jobs.read(id, folders.read_document))
+async def document(server: Server, id: Id, caller: Sender) -> Response:
+    """The sweep document in its canonical form, with the caller's goal, or else the goal that it was first started with."""
+    return _json(await server.jobs.read(id, folders.read_document, server.jobs.find(id).goal_of(caller)))
 
 
 @router.get("/{id}/summary", Where.SERVER, Cost.FREE, **_answers(SweepSummary))
@@ -268,9 +264,12 @@ async def dots(
 async def decision(
     server: Server,
     id: Id,
+    caller: Sender,
     goal: Annotated[str | None, Query(max_length=8_000, description="JSON, as in a sweep document")] = None,
 ) -> Response:
-    """The verdicts for a goal, by default the sweep's own, from the runs finished so far. Nothing is stored."""
+    """The verdicts for a goal, by default the goal in `…/document`, from the runs finished so far. Nothing is stored."""
+    if goal is None:
+        goal = server.jobs.find(id).goal_of(caller)
     return _json(await server.jobs.read(id, partial(as_json, decisions.decision), goal))
 
 
@@ -316,9 +315,11 @@ async def rows_csv(server: Server, id: Id) -> Response:
 
 
 @router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
-async def rows_parquet(server: Server, id: Id) -> Response:
+async def rows_parquet(server: Server, id: Id, caller: Sender) -> Response:
     """All finished runs in one Parquet file."""
-    return _download(server, id, PARQUET, results.export_rows, "parquet")
+    return _download(
+        server, id, PARQUET, results.export_rows, "parquet", server.jobs.find(id).goal_of(caller)
+    )
 
 
 @router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
@@ -344,7 +345,7 @@ def _json(text: str | bytes) -> Response:
 
 
 @router.websocket("/{id}/live", Where.SERVER, Cost.FREE)
-async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor = None) -> None:
+async def live(server: Server, websocket: WebSocket, id: str, caller: Sender) -> None:
     """Send a sweep's `Job` over a WebSocket after every change, until the sweep has ended."""
     await websocket.accept()
     try:
@@ -357,7 +358,7 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
             await websocket.close(Close.UNKNOWN_SESSION, close_reason(str(refusal)))
             return
         receiving = asyncio.create_task(_answer_pings(server, websocket))
-        sending = asyncio.create_task(_send_changes(server, websocket, job, visitor))
+        sending = asyncio.create_task(_send_changes(server, websocket, job, caller))
         try:
             await asyncio.wait({receiving, sending}, return_when=asyncio.FIRST_COMPLETED)
         finally:
@@ -383,7 +384,7 @@ async def _answer_pings(server: Server, websocket: WebSocket) -> None:
             await asyncio.sleep(MESSAGE_INTERVAL_S)
 
 
-async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, visitor: str | None) -> None:
+async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, caller: Caller) -> None:
     """Send the job's description whenever it changes. Close the socket when the sweep or the server ends."""
     last_sent = None
     with job.watch() as changed:
@@ -393,12 +394,13 @@ async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, vis
             if job.deleted:
                 await websocket.close(Close.UNKNOWN_SESSION, "the sweep was deleted")
                 return
-            text = server.jobs.describe(job, visitor).model_dump_json()
+            shown = server.jobs.describe(job, caller)
+            text = shown.model_dump_json()
             if text != last_sent:
                 async with asyncio.timeout(server.settings.stuck_s):
                     await websocket.send_text(text)
                 last_sent = text
-            if job.ended:
+            if shown.state in ENDED:
                 await websocket.close(1000, "the sweep has ended")
                 return
             if server.jobs.closing:

@@ -1345,8 +1345,10 @@ export interface Job {
   kept_runs: number;
   /** increases whenever GET …/summary has changed */
   summary_version: number;
-  /** whether this browser may cancel, resume and delete it */
+  /** whether this browser owns it, and may cancel, resume and delete it */
   yours: boolean;
+  /** whether this browser's goal differs from the goal that readers of the address get */
+  has_own_goal: boolean;
   /** the engine version of its results */
   engine: string;
   /** the server has another engine: start the sweep again to get its results */

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable
-from contextlib import closing, suppress
+from contextlib import suppress
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -19,9 +19,7 @@ from websockets.exceptions import ConnectionClosedError
 from websockets.sync.client import connect
 
 from backend.jobs import jobs, scheduler, worker_process
-from backend.jobs.table import TABLE, Entry, Table
 from backend.live.wire.connection import Close
-from backend.storage.store import Store
 from tests.backend.support import PATIENCE_S, Serving, scenario, serving, settings_for, wait_for
 
 SLOWLY_S = 60.0  # a process takes seconds to start, and again after it died
@@ -192,28 +190,10 @@ def test_a_cancelled_sweep_keeps_its_finished_runs_and_resumes_after_them(
     assert server.http.post(f"/api/sweeps/{id}/resume").json()["state"] == "done"
 
 
-@pytest.mark.slow
-def test_other_visitors_can_view_a_sweep_but_not_cancel_resume_or_delete_it(
-    own_server: Callable[..., Serving],
-) -> None:
-    server = own_server()
-    id = post(server, "wait")["id"]
-    assert server.http.get(f"/api/sweeps/{id}").json()["yours"]
-    with httpx2.Client(base_url=server.http.base_url) as other:
-        assert not other.get(f"/api/sweeps/{id}").json()["yours"]
-        assert [job["yours"] for job in other.get("/api/sweeps").json()] == [False]
-        again = other.post("/api/sweeps", json=sweep("wait"))
-        assert (again.status_code, again.json()["yours"]) == (200, False)
-        for call in (
-            other.post(f"/api/sweeps/{id}/cancel"),
-            other.post(f"/api/sweeps/{id}/resume"),
-            other.delete(f"/api/sweeps/{id}"),
-        ):
-            assert (call.status_code, call.json()["error"]["path"]) == (403, "sweep")
-        cookie = again.headers["set-cookie"].lower()
-        assert "httponly" in cookie
-        assert "samesite=strict" in cookie
-    assert server.http.delete(f"/api/sweeps/{id}").json() == {"id": id}
+def test_the_cookie_that_owns_sweeps_is_hidden_from_scripts_and_other_sites(own_server) -> None:
+    cookie = own_server().http.post("/api/sweeps", json=sweep()).headers["set-cookie"].lower()
+    assert "httponly" in cookie
+    assert "samesite=strict" in cookie
 
 
 @pytest.mark.slow
@@ -224,17 +204,7 @@ def test_the_operator_can_cancel_any_sweep(own_server: Callable[..., Serving]) -
         assert [(work["id"], work["kind"]) for work in operator.get("/api/work").json()] == [(id, "sweep")]
         assert operator.delete(f"/api/work/{id}").status_code == 200
         until(server, id, "cancelled")
-        assert operator.get("/api/work").json() == []
-
-
-def test_an_old_database_table_of_sweeps_is_migrated_by_adding_the_owner_column(tmp_path: Path) -> None:
-    with closing(Store(tmp_path)) as store:
-        with store.database() as db:
-            db.execute(TABLE.replace(",\n    owner TEXT NOT NULL DEFAULT ''", ""))
-            assert "owner" not in {row[1] for row in db.execute("PRAGMA table_info(sweeps)")}
-        table = Table(store)
-        table.save(Entry("a", "A", "done", 1.0, 1.0, 2, 1))
-        assert [(entry.id, entry.owner) for entry in Table(store).all()] == [("a", "")]
+        assert [(work["id"], work["has_ended"]) for work in operator.get("/api/work").json()] == [(id, True)]
 
 
 @pytest.mark.slow

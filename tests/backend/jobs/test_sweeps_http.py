@@ -211,8 +211,6 @@ def test_a_visitors_goal_is_answered_from_the_rows_and_changes_nothing(
 ) -> None:
     server, id = finished
     goal = {"minimise": "all_transmissions", "choose": ["topology"]}
-    again = server.http.post("/api/sweeps", json=changed(goal=goal | {"choose": ["radio.loss"]}))
-    assert (again.status_code, again.json()["id"]) == (200, id)
     answer = get(finished, "/decision", goal=json.dumps(goal)).json()
     cell = answer["cells"][0]
     assert (cell["label"], cell["reason"]) == ("loss 0 %", "Only five can win")

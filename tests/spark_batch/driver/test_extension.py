@@ -362,35 +362,6 @@ def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlie
     assert support.rows(folder) == support.plain_loop(sweep(3, axes=axes))
 
 
-def test_a_visitor_gets_a_copy_of_a_sweep_that_another_visitor_has_cancelled(
-    simulated, tmp_path, monkeypatch
-):
-    monkeypatch.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
-    with serving(settings_for(tmp_path)) as server:
-        monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
-
-        def post(path, visitor, **body):
-            server.http.cookies.clear()
-            job = server.http.post(
-                f"/api/sweeps{path}", headers={"ringcast-visitor": 32 * visitor}, **body
-            ).json()
-            return job["id"], job["state"], job["yours"]
-
-        first, *_ = post("", "a", json=DOCUMENT)
-        root = server.settings.data / "sweeps"
-        job.Job(InProcess(), Folder(root / first), "first").play()
-        Folder(root / first).remove_chunk(1)
-        post(f"/{first}/cancel", "a")
-        assert post("", "a", json=DOCUMENT) == (first, "cancelled", True)
-        assert post("", "b", json=DOCUMENT) == (f"{first}-2", "queued", True)
-        assert post("", "c", json=DOCUMENT) == (f"{first}-2", "queued", False)
-        assert server.http.get(f"/api/sweeps/{first}").json()["state"] == "cancelled"
-    folder = Folder(root / f"{first}-2")
-    assert stored(folder).keys() == {(0.2, 7)}
-    job.Job(InProcess(), folder, "copy").play()
-    assert support.rows(folder) == support.plain_loop(sweep(1))
-
-
 def axis(path, *values):
     return {"path": path, "values": list(values)}
 
