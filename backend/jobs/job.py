@@ -132,7 +132,8 @@ class SweepJob:
     def update(self, progress: Progress) -> None:
         """Copy the batch process's progress report into the job: run counts, speed, time left and activity."""
         # While the process is preparing (`doing` is set), a count of 0 must not overwrite the stored counts.
-        if progress.done or progress.doing is None:  # at first it has not counted the finished runs
+        # It counts the kept runs only when it has copied them.
+        if (progress.done or progress.doing is None) and progress.done >= self.kept_runs:
             self.entry.done = min(progress.done, self.entry.runs)
             self.entry.failed = progress.failed
         self.per_s, self.left_s, self.doing = progress.per_s, progress.left_s, progress.doing

@@ -8,6 +8,7 @@ from statistics import fmean
 import pytest
 
 import ringcast
+from backend.jobs.worker_process import Progress
 from engine.sweeps import Folder, load_sweep
 from spark_batch.executor.chunks import play_runs, to_parquet
 from spark_batch.executor.play import Player
@@ -84,3 +85,18 @@ def test_a_grown_sweep_shows_its_earlier_runs_from_the_start(own_server, tmp_pat
     assert server.http.post(f"/api/sweeps/{grown['id']}/cancel").json()["done"] == 6
     assert_shows(server, grown["id"], sweep(**changes), [3, 4, 6, 7, 9, 10], tmp_path)
     assert server.http.get(f"/api/sweeps/{grown['id']}/runs/5").status_code == 404
+
+
+def test_a_running_sweep_counts_its_kept_runs_before_it_has_copied_them(own_server):
+    server = own_server()
+    id = post(server, "wait")["id"]
+    until(server, id, "running", done=1)
+    grown = server.server.state.jobs.find(id)
+    grown.kept_runs = grown.entry.done = 4
+    counts = []
+    for done in (0, 2, 5):
+        grown.update(
+            Progress.model_validate({"is": "progress", "job": id, "done": done, "failed": 0, "of": 6})
+        )
+        counts.append(job(server, id)["done"])
+    assert counts == [4, 4, 5]
