@@ -51,7 +51,7 @@ def check_nodes(document: Mapping[str, Any], settings: Settings) -> None:
         nodes = stated + stated_clients
         # A built-in network does not state its size, and neither do clients that are placed at chosen routers.
         if nodes <= settings.max_nodes and (not stated or (clients and not stated_clients)):
-            nodes = load_scenario(document).network(drawn=False).n
+            nodes = load_scenario(dict(document)).network(drawn=False).n
     if nodes > settings.max_nodes:
         allowed = f"at most {settings.max_nodes:,} nodes on this server"
         raise ScenarioError("base.topology", nodes, allowed, "too many nodes")

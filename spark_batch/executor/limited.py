@@ -47,7 +47,8 @@ class LimitedPlayer:
                 if self._child is None or not self._child.is_alive:
                     self._child = _child_for(self._sweep, self._mb)
                     self._child.call(_begin, json.dumps(self._sweep.plain))
-                return self._child.call(_with_player, function, *arguments)
+                result: T = self._child.call(_with_player, function, *arguments)
+                return result
         raise MemoryError
 
 
