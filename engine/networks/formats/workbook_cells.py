@@ -10,11 +10,13 @@ import re
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import Any
 
 from openpyxl.cell.read_only import ReadOnlyCell
 from openpyxl.reader.excel import ExcelReader
+from openpyxl.utils.datetime import from_excel, to_excel
 from openpyxl.worksheet._reader import WorkSheetParser
 
 from engine.core.errors import ScenarioError
@@ -24,6 +26,7 @@ from engine.networks.formats.number_formats import Formatted, NumberFormat, as_s
 LONGEST_FORMAT = 255
 """Characters of a number format, as in Excel."""
 
+_LONGEST_DURATION = timedelta(days=1_000)
 _FORMULA = re.compile(rb"<(?:\w++:)?f[\s/>]")
 _number_format = lru_cache(maxsize=256)(NumberFormat.of)
 
@@ -72,7 +75,7 @@ class Workbook:
             raise ValueError("the part of a sheet holds something else")
         worksheet, parser = self._reader.wb[sheet.title], self._parser(xml, data_only=True)
         for cell in _stored_cells(parser, worksheet):
-            cells.rows.setdefault(cell.row, {})[cell.column - 1] = _value(cell)
+            cells.rows.setdefault(cell.row, {})[cell.column - 1] = _value(cell, self._reader.wb.epoch)
             # A formula that gave an empty text has the type "str".
             if cell.value is None and cell.data_type != "str":
                 blanks.add((cell.row, cell.column))
@@ -98,9 +101,15 @@ def _stored_cells(parser: Any, worksheet: Any) -> Iterator[Any]:
     return (ReadOnlyCell(worksheet, **cell) for _, row in parser.parse() for cell in row)
 
 
-def _value(cell: Any) -> object:
-    """Return the value of a cell, as a `Formatted` if it is a number with a format."""
+def _value(cell: Any, epoch: datetime) -> object:
+    """Return the value of a cell, as a `Formatted` if it is a number with a format. `epoch` is the workbook's day 0."""
     value = cell.value
+    # openpyxl makes a date of a time that counts on past midnight, although its format shows no year.
+    if isinstance(value, datetime) and cell.has_style and timedelta() < value - epoch < _LONGEST_DURATION:
+        with suppress(IndexError):
+            if ":" in cell.number_format and "yy" not in cell.number_format.lower():
+                days = to_excel(value, epoch)  # type: ignore[no-untyped-call]
+                return from_excel(days, timedelta=True)
     if type(value) in (int, float) and cell.has_style and abs(value) < 1e15:
         with suppress(IndexError):  # the workbook lacks the cell's style
             if cell.number_format != "General":
