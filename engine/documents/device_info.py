@@ -96,20 +96,68 @@ def node_list_in(data: bytes, what: str) -> bytes | None:
         text = decoded(data, what, len(data))[0]
     if (tree := _parsed(text)) is not None or not is_marked:
         return _excerpt_of_json(tree, what)
-    *head, rest = _LIST.split(_COLOUR.sub("", text), maxsplit=1)
-    rest, problem = rest.lstrip(), _NO_LIST
-    with suppress(ValueError, RecursionError):
-        nodes, end = json.JSONDecoder().raw_decode(rest)
-        # The search skips the list, because strangers choose the names in it.
-        if _LIST.search(rest, end):
-            problem = "several lists of Meshtastic nodes"
-        elif is_node_list(nodes):
-            before, after = _section("".join(head), MY_INFO), _section(rest[end:], PREFERENCES)
-            return _encoded(of_meshtastic({MY_INFO: before, NODES: nodes, PREFERENCES: after}))
-        elif nodes == {}:
-            problem = "the list of Meshtastic nodes is empty"
-    refuse_other_output(text, what)
-    raise ScenarioError(what, _HIDDEN, _REMEDY, problem)
+    return _excerpt_of_output(_COLOUR.sub("", text), what)
+
+
+def _excerpt_of_output(text: str, what: str) -> bytes:
+    """Return the public part of the output of `meshtastic --info`. Raises ScenarioError."""
+    # A copy of the output may begin with the list itself.
+    if not (heading := _LIST.search(text) or re.match(r"(?=\s*+\{)", text)):
+        refuse_other_output(text, what)
+        raise ScenarioError(what, _HIDDEN, _REMEDY, _NO_LIST)
+    nodes, end = _value_at(text, heading.end(), what, _NO_LIST, _REMEDY)
+    # All further searches skip the list, because strangers choose the names in it. Its lines remain, for errors.
+    rest = text[: heading.start()] + "\n" * text.count("\n", heading.start(), end) + text[end:]
+    if _LIST.search(rest):
+        raise ScenarioError(what, _HIDDEN, _REMEDY, "several lists of Meshtastic nodes")
+    if not is_node_list(nodes):
+        raise ScenarioError(
+            what, _HIDDEN, _REMEDY, _NO_LIST if nodes else "the list of Meshtastic nodes is empty"
+        )
+    sections = {
+        MY_INFO: _field(rest, MY_INFO, "myNodeNum", what, "the device's own node cannot be read"),
+        PREFERENCES: _field(rest, PREFERENCES, "lora", what, "the radio's settings cannot be read"),
+    }
+    return _encoded(of_meshtastic({NODES: nodes, **sections}))
+
+
+def _field(text: str, heading: str, key: str, what: str, problem: str) -> dict[str, object]:
+    """Return the only field of a section that is read, or {} if the file lacks it. Raises ScenarioError if it is damaged.
+
+    The rest of the section may be damaged, because people cut it off or type over its secrets.
+    """
+    remedy = f"the section {heading} as meshtastic --info prints it; or the file without that section"
+    if field := re.search(rf'"{key}"\s*+:', text):
+        value, end = _value_at(text, field.end(), what, problem, remedy)
+        # A number may have been cut off, or partly typed over.
+        if not isinstance(value, dict) and not re.match(r"\s*+[,}\n]", text[end:]):
+            raise _damage(text, end, what, problem, remedy)
+        return {key: value}
+    if section := re.search(rf"{heading}:(?=\s*+\{{)", text):
+        _value_at(
+            text, section.end(), what, problem, remedy
+        )  # only an intact section shows that it has no such field
+    return {}
+
+
+def _value_at(text: str, start: int, what: str, problem: str, remedy: str) -> tuple[object, int]:
+    """Return the JSON value at or after an index, and the index of its end. Raises ScenarioError."""
+    start = len(text) - len(text[start:].lstrip())
+    try:
+        return json.JSONDecoder().raw_decode(text, start)
+    except json.JSONDecodeError as error:
+        start = error.pos
+    except ValueError, RecursionError:
+        pass
+    # This is outside the handler, so that the error keeps no reference to the text.
+    raise _damage(text, start, what, problem, remedy)
+
+
+def _damage(text: str, at: int, what: str, problem: str, remedy: str) -> ScenarioError:
+    """Return an error that names the line of a damage, but does not quote it."""
+    cause = "this line is damaged" if text[at:].strip() else "the file is cut off"
+    line = text.count("\n", 0, min(at, len(text.rstrip()))) + 1
+    return ScenarioError(f"{what}, line {line}", _HIDDEN, remedy, f"{problem}, because {cause}")
 
 
 def refuse_other_output(text: str, what: str) -> None:
@@ -128,13 +176,6 @@ def is_node_list(tree: object) -> bool:
         and any(node.startswith("!") for node in tree)
         and all(isinstance(entry, dict) and "num" in entry for entry in tree.values())
     )
-
-
-def _section(text: str, heading: str) -> object:
-    """Return the JSON after a heading, or None if it is missing or incomplete."""
-    with suppress(ValueError, RecursionError):
-        return json.JSONDecoder().raw_decode(text.partition(f"{heading}:")[2].lstrip())[0]
-    return None
 
 
 def _excerpt_of_json(tree: object, what: str) -> bytes | None:

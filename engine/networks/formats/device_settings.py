@@ -32,6 +32,8 @@ def meshtastic_settings(lora: Mapping[str, Any], notes: list[str]) -> dict[str, 
     radio, power, hop_limit = _modulation(lora), lora.get("txPower"), lora.get("hopLimit")
     if not radio:
         notes.append(_UNKNOWN)
+    _note_if_invalid(lora, "hopLimit", is_valid(Device, hop_limit=hop_limit), notes)
+    _note_if_invalid(lora, "txPower", is_valid(DeviceRadio, tx_dbm=power), notes)
     # 0 means the region's limit.
     if power and is_valid(DeviceRadio, tx_dbm=power):
         if power <= _CHIP_DBM:
@@ -42,6 +44,12 @@ def meshtastic_settings(lora: Mapping[str, Any], notes: list[str]) -> dict[str, 
                 f"most devices send at most {_CHIP_DBM} dBm"
             )
     return {"radio": radio or None, "hop_limit": hop_limit if is_valid(Device, hop_limit=hop_limit) else None}
+
+
+def _note_if_invalid(settings: Mapping[str, Any], key: str, is_usable: bool, notes: list[str]) -> None:
+    """Add a note if the file has this setting, but its value is not usable. The value may be a secret."""
+    if key in settings and not is_usable:
+        notes.append(f"the setting {key} was left out, because its value is invalid")
 
 
 def _modulation(lora: Mapping[str, Any]) -> dict[str, Any]:
@@ -71,8 +79,9 @@ def meshcore_settings(settings: Mapping[str, Any], notes: list[str]) -> dict[str
         radio["preset"] = "meshcore"  # for its preamble
     elif settings:
         notes.append(_UNKNOWN)
-    if is_valid(DeviceRadio, tx_dbm=settings.get("tx_power")):
+    if has_power := is_valid(DeviceRadio, tx_dbm=settings.get("tx_power")):
         radio["tx_dbm"] = settings["tx_power"]
+    _note_if_invalid(settings, "tx_power", has_power, notes)
     return {"radio": radio or None}
 
 

@@ -91,8 +91,12 @@ def read_meshtastic(content: Content) -> NetworkFile:
                 content.name, plural(len(inactive), "inactive node"), "no --active-only", problem
             )
     placed = [entry for entry in entries if entry.node.place]
-    device = _evidence(placed, own, notes)
-    device |= meshtastic_settings(part_of(part_of(content.json, PREFERENCES), "lora"), notes)
+    lora = part_of(part_of(content.json, PREFERENCES), "lora")
+    device = _evidence(placed, own, notes) | meshtastic_settings(lora, notes)
+    if NODES in content.json and not lora:
+        notes.append("the file has no settings of the radio, so runs use the defaults of the radio lora")
+    if own is None and "myNodeNum" in (part_of(content.json, MY_INFO) or content.json):
+        notes.append("the device's own node is unknown, because no node has the number myNodeNum")
     if overruled := [x.id for x in entries if any(_is_overruled(x.position, axis) for axis in _AXES)]:
         notes.append(f"{_OVERRULED}: {_counted(overruled)}")
     heard = device.get("heard") or ()
