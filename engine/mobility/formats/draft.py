@@ -123,13 +123,13 @@ class Draft:
             )
         if not 0 <= stop.t <= MAX_TIME_S:
             allowed = f"seconds from 0 to {MAX_TIME_S:,.0f}"
-            raise ScenarioError(where, f"{stop.t:g}", allowed, "not a time")
+            raise ScenarioError(where, f"{stop.t:.15g}", allowed, "not a time")
         if stops and stop.t < stops[-1].t:
-            allowed = f"at least {stops[-1].t:g}, the time before it"
-            raise ScenarioError(where, f"{stop.t:g}", allowed, "a step back in time")
+            allowed = f"at least {stops[-1].t:.15g}, the time before it"
+            raise ScenarioError(where, f"{stop.t:.15g}", allowed, "a step back in time")
         if not max(abs(stop.x), abs(stop.y)) <= MAX_COORDINATE:
             allowed = f"metres within ±{MAX_COORDINATE:,.0f}"
-            raise ScenarioError(where, f"{stop.x:g} {stop.y:g}", allowed, "not a position")
+            raise ScenarioError(where, f"{stop.x:.15g} {stop.y:.15g}", allowed, "not a position")
         stops.append(stop)
 
     def _check_metres(self, name: str) -> None:

@@ -122,7 +122,9 @@ def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
             dx, dy = x - current.x, y - current.y
             draft.stop(node, Stop(t + sqrt(dx * dx + dy * dy) / speed, x, y), where)
         elif speed < 0:
-            raise ScenarioError(where, f"{speed:g}", "a speed of 0 or more metres per second", "not a speed")
+            raise ScenarioError(
+                where, f"{speed:.15g}", "a speed of 0 or more metres per second", "not a speed"
+            )
 
 
 def _turn(stops: list[Stop], t: float) -> Stop:

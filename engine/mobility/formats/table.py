@@ -4,8 +4,10 @@ A node waits at its first position, and then moves straight from each position t
 """
 
 from collections import Counter
+from collections.abc import Sequence
 
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TIME_S
 from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
@@ -16,7 +18,7 @@ from engine.networks.formats.coordinates import places_in, positions_in, with_de
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table, roles_at
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.times import date_column, seconds_in, time_column
+from engine.networks.formats.times import date_column, moments_in, time_column
 
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 
@@ -183,8 +185,10 @@ def _read(content: Content, draft: Draft) -> None:
     id_cells = [table.cells(row, columns)["id"] for row in table.rows]
     id_by_cell = table.ids(id_cells, draft.notes)
     node_indices = draft.named([id_by_cell[cell] for cell in id_cells], list(map(table.where, table.rows)))
-    times = seconds_in(table, columns, node_indices, draft.notes)
-    _add_waypoints(table, node_indices, times, _positions(content, table, columns, draft), draft)
+    moments = moments_in(table, columns, node_indices, draft.notes)
+    positions = _positions(content, table, columns, draft)
+    moments.check_range(MAX_TIME_S, positions)
+    _add_waypoints(table, node_indices, moments.seconds, positions, draft)
     draft.notes += table.left_out(columns.values())
     draft.read_as = table.read_as("movements", columns)
 
@@ -198,7 +202,7 @@ def _not_movements(content: Content, table: Table) -> ScenarioError:
 def _add_waypoints(
     table: Table,
     nodes: list[int],
-    times: list[float],
+    times: Sequence[float],
     positions: dict[int, tuple[float, float]],
     draft: Draft,
 ) -> None:

@@ -6,6 +6,7 @@ from operator import add, itemgetter
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_COORDINATE
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
 from engine.networks.formats.geography import check_not_degrees, extent_of, is_site
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
@@ -249,6 +250,10 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
     if metres is None:
         where = f"{table.where(row)}, {table.title(column)}"
         raise ScenarioError(where, row.cells[column][:60], "metres, such as 12.5", "not a number")
+    # The later checks of this limit could quote only the converted value.
+    if abs(metres) > MAX_COORDINATE and metres != number_in(row.cells[column]):
+        where, allowed = f"{table.where(row)}, {table.title(column)}", f"at most ±{MAX_COORDINATE:,.0f} m"
+        raise ScenarioError(where, row.cells[column][:60], allowed, "not a coordinate")
     return metres
 
 

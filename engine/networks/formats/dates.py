@@ -8,8 +8,8 @@ import re
 from datetime import UTC, datetime
 
 DAY_S = 86_400
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
-_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _DOTTED = re.compile(r"(\d\d?)\.(\d\d?)\.(\d{4})(.*)", re.ASCII)
 _HALF_OF_DAY = r"(?:[ \u00a0\u202f]?(?i:[ap]m|[ap]\.m\.))"
 _ZONE = r"(?: ?(?:UTC|GMT|Z|[+-]\d\d(?::?[0-5]\d)?))"  # dateutil would invert the offset in `GMT+2`
@@ -20,6 +20,7 @@ _DATE = re.compile(
 # `9:59` alone may also be minutes and seconds.
 _TIME_OF_DAY = re.compile(rf"\d\d?:\d\d(?:{_SECONDS}|{_SECONDS}?{_HALF_OF_DAY}){_ZONE}?", re.ASCII)
 _DURATION = re.compile(r"(?:(\d{1,5}) days?,? )?(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
+_WITH_ZONE = re.compile(r"(?:Z|UTC|GMT)$|[T :]\d\d[^+-]*+[+-][\d:.]++$")
 _CAUSES = {
     r"\d\d?([-/])\d\d?\1\d\d|\d\d?\.\d\d?\.\d\d\b": "the order of day and month differs between countries",
     r"(?i)(\d\d?\W+)?(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)": "write the month as a number",
@@ -56,6 +57,11 @@ def clock_in(cell: str) -> float | None:
     return _parsed(cell) if seconds is None and _TIME_OF_DAY.fullmatch(cell) else seconds
 
 
+def has_zone(cell: str) -> bool:
+    """Return whether a valid date or time of day names its time zone."""
+    return _WITH_ZONE.search(cell[-60:]) is not None
+
+
 def cause_of_refusal(cell: str) -> str:
     """Return why a cell that resembles a time is not read, as the end of a message, or ""."""
     return next((f": {cause}" for pattern, cause in _CAUSES.items() if re.match(pattern, cell[:60])), "")
@@ -67,10 +73,10 @@ def _parsed(cell: str) -> float | None:
 
     try:
         text = " ".join(re.sub(r"(?<=\d),(?=\d)", ".", cell).upper().replace(".M.", "M").split())
-        return _since_epoch(parse(text, default=_EPOCH, tzinfos=lambda _, offset: offset or 0))
+        return _since_epoch(parse(text, default=EPOCH, tzinfos=lambda _, offset: offset or 0))
     except ValueError:
         return None
 
 
 def _since_epoch(moment: datetime) -> float:
-    return (moment.replace(tzinfo=moment.tzinfo or UTC) - _EPOCH).total_seconds()
+    return (moment.replace(tzinfo=moment.tzinfo or UTC) - EPOCH).total_seconds()

@@ -89,7 +89,7 @@ def may_be_directed(table: Table) -> bool:
 def ratios_in(table: Table, used: Columns) -> list[float | None]:
     """Return the delivery ratio of each row: 1 without such columns, and None if the ratio is unknown.
 
-    In a column to which the user gave the role `pdr`, a missing value is 0. Raises ScenarioError.
+    Raises ScenarioError.
 
     >>> ratios_in(table("source,target,pdr", "a,b,90%", "b,c,"), {"pdr": 2})
     [0.9, None]
@@ -104,9 +104,8 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     ratios: list[float | None] = []
     for row, cell, *shares in zip(table.rows, pdr_cells, *factors, strict=True):
         if not _is_valid_ratio(cell, shares) or _has_unclear_scale(table, used, cell):
-            raise not_a_ratio(table, row)
-        # `table.columns` has the role `pdr` only if the user assigned it.
-        is_unknown = (cell in MISSING and "pdr" not in table.columns) or row.line in unknown_lines
+            raise _not_a_ratio(table, row)
+        is_unknown = cell in MISSING or row.line in unknown_lines
         # If an earlier factor, such as a state of `down`, is 0, the ratio is 0 even though the last factor is unknown.
         ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))
     return ratios
@@ -117,7 +116,7 @@ def _check_losses(table: Table, cells: list[str]) -> None:
     if any(number_in(cell.rstrip(" %")) is not None for cell in set(cells)):
         for row, cell in zip(table.rows, cells, strict=True):
             if cell not in MISSING and level_in(cell) is None:
-                raise not_a_ratio(table, row)
+                raise _not_a_ratio(table, row)
 
 
 def _factors(table: Table, used: Columns) -> list[list[float]]:
@@ -129,11 +128,12 @@ def _factors(table: Table, used: Columns) -> list[list[float]]:
 
 
 def _lines_without_loss(table: Table, used: Columns) -> set[int]:
-    """Return the lines of static links whose loss is missing. If no loss is above 0, such cells mark working links."""
-    if "loss" not in used or has_time(used):
+    """Return the lines whose loss is missing, unless the column only marks the links that fail."""
+    if "loss" not in used:
         return set()
     losses = list(map(level_in, cells_of(table, used["loss"])))
-    if not any(losses):
+    # In a trace, an empty cell after a mark such as `yes` or 1 says that the link works again.
+    if not any(losses) or (has_time(used) and {*losses} <= {1, None}):
         return set()
     return {row.line for row, loss in zip(table.rows, losses, strict=True) if loss is None}
 
@@ -149,7 +149,7 @@ def _has_unclear_scale(table: Table, used: Columns, cell: str) -> bool:
     return (number_in(cell.partition("±")[0].strip()) or 0) > 1 and not has_percentages(table, used["pdr"])
 
 
-def not_a_ratio(table: Table, row: Row) -> ScenarioError:
+def _not_a_ratio(table: Table, row: Row) -> ScenarioError:
     """The error for a row without a valid delivery ratio."""
     return table.error(row, _SHARES, "not a delivery ratio")
 

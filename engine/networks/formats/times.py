@@ -1,13 +1,15 @@
 """Reads a table's column of times: numbers in the unit that its name states, times of day, or dates."""
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
+from engine.networks.formats.clock_changes import check_clock
 from engine.networks.formats.dates import DAY_S, cause_of_refusal, clock_in, date_in, duration_in
+from engine.networks.formats.moments import Moments
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.scales import stated_units
 from engine.networks.formats.titles import columns_of, word_and_unit
@@ -17,6 +19,7 @@ _TIME = re.compile(
     rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_?(?:in_)?(?:{'|'.join(SECONDS)}))?"
 )
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
+_IN_UTC = re.compile("utc|gmt", re.IGNORECASE)
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
 _TICKS_PER_S = 1_000_000  # of a clock that writes decimal seconds
@@ -52,29 +55,60 @@ def title_with_unit(table: Table, column: int, notes: list[str]) -> str:
     return f"{title} ({min(stated)})"
 
 
-def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], notes: list[str]) -> list[float]:
+def moments_in(
+    table: Table,
+    columns: dict[str, int],
+    series: Sequence[Hashable],
+    notes: list[str],
+    *,
+    is_one_log: bool = False,
+) -> Moments:
     """Return the time of each row in seconds of the run. Dates and times of day count from the earliest.
 
-    `columns` has the roles `time` and perhaps `date`, and `nodes` has the node of each row. Raises ScenarioError.
+    `columns` has the roles `time` and perhaps `date`, and `series` has the node or link of each row. It is shorter
+    than the table if the last rows are the ends of periods, which have no order. `is_one_log` says that all series are
+    expected in one order. Raises ScenarioError.
 
-    >>> seconds_in(table("time,id,x,y", "14:05:30,a,0,0", "14:06:00,a,5,0"), {"time": 0}, [0, 0], [])
+    >>> moments_in(table("time,id,x,y", "14:05:30,a,0,0", "14:06:00,a,5,0"), {"time": 0}, [0, 0], []).seconds
     [0.0, 30.0]
     """
-    cells = [row.cells[columns["time"]] for row in table.rows]
+    written = cells = [row.cells[columns["time"]] for row in table.rows]
     if "date" in columns:  # beside a date, `9:59` is no duration
         cells = [re.sub(r"^\d\d?:\d\d$", r"\g<0>:00", cell) for cell in cells]
     parse = _parser_for(cells, table.title(columns["time"]))
-    times, scale = _parsed(table, cells, parse), 1.0
+    moments = Moments(table.name, [row.line for row in table.rows], written, _parsed(table, cells, parse))
     if parse is number_in:
-        scale = _scale_of_numbers(table, columns, times, notes)
+        scale = _scale_of_numbers(table, columns, moments, notes)
         # Numbers are kept as times of the run, unless even the earliest is beyond any run, as Unix times are.
-        if min(times) * scale <= MAX_TIME_S:
-            return [t * scale for t in times]
-    elif parse is clock_in and "date" not in columns:
-        _check_midnight(table, cells, times, nodes, notes)
-    elif parse is clock_in and _has_several_days(table, columns):
-        times = [day + t for day, t in zip(_days(table, columns["date"]), times, strict=True)]
-    return _since_earliest(times, scale, cells, notes)
+        if min(moments.seconds) * scale <= MAX_TIME_S:
+            return moments._replace(seconds=[t * scale for t in moments.seconds])
+        return _since_earliest(moments, scale, notes)
+    if parse is clock_in and "date" in columns:
+        moments = _with_dates(table, columns["date"], moments)
+    if not _IN_UTC.search(table.title(columns["time"])):
+        check_clock(moments, series, has_header=True)
+    if parse is clock_in and "date" not in columns:
+        orders = [0] * len(series) if is_one_log else series
+        _check_midnight(moments, [*orders, *range(len(series), len(cells))], notes)
+    return _since_earliest(moments, 1.0, notes)
+
+
+def _with_dates(table: Table, column: int, moments: Moments) -> Moments:
+    """Return times of day together with the dates in a column. Raises ScenarioError."""
+    dates = [row.cells[column] for row in table.rows]
+    if len(set(dates)) == 1:  # a single date may have any spelling
+        days = [_day_in(dates[0]) or 0.0] * len(dates)
+    else:
+        days = _days(table, column)
+    first_day = min(days)
+    for k, (day, cell) in enumerate(zip(days, moments.cells, strict=True)):
+        if day > first_day and "day" in cell:  # a spreadsheet may hide these days
+            allowed = "times of day below 24:00:00; or no column of dates"
+            raise moments.error(k, allowed, "ambiguous: both the time and the date count on past midnight")
+    return moments._replace(
+        cells=[f"{date} {cell}" for date, cell in zip(dates, moments.cells, strict=True)],
+        seconds=[day + t for day, t in zip(days, moments.seconds, strict=True)],
+    )
 
 
 def _parser_for(cells: list[str], name: str) -> Callable[[str], float | None]:
@@ -97,26 +131,23 @@ def _parsed(table: Table, cells: list[str], parse: Callable[[str], float | None]
     return times
 
 
-def _has_several_days(table: Table, columns: dict[str, int]) -> bool:
-    return "date" in columns and len({row.cells[columns["date"]] for row in table.rows}) > 1
-
-
-def _scale_of_numbers(table: Table, columns: dict[str, int], times: list[float], notes: list[str]) -> float:
+def _scale_of_numbers(table: Table, columns: dict[str, int], moments: Moments, notes: list[str]) -> float:
     """Return the seconds in one unit of numeric times. Raises ScenarioError if the numbers are ambiguous."""
-    if _has_several_days(table, columns):
-        _check_days(table, columns["date"], times)
+    if "date" in columns:
+        _check_days(table, columns["date"], moments.seconds)
     title = title_with_unit(table, columns["time"], notes)
-    scale = _scale(table, title, min(times), notes)
-    if not unit_in(title):
-        _check_serial_days(table, columns["time"], times, _TICKS_PER_S)
+    if unit := unit_in(title):
+        return _seconds_per(table, title, unit)
+    scale = _scale_since_1970(moments, notes)
+    _check_serial_days(table, columns["time"], moments.seconds, _TICKS_PER_S)
     return scale
 
 
-def _since_earliest(times: list[float], scale: float, cells: list[str], notes: list[str]) -> list[float]:
+def _since_earliest(moments: Moments, scale: float, notes: list[str]) -> Moments:
     """Return the seconds since the earliest time, and note which time that is."""
-    first = min(times)
-    notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
-    return [round((t - first) * scale, 6) for t in times]
+    first = min(moments.seconds)
+    notes.append(f"second 0 is the earliest time, {moments.cells[moments.seconds.index(first)]}")
+    return moments._replace(seconds=[round((t - first) * scale, 6) for t in moments.seconds])
 
 
 def durations_in(table: Table, column: int, start: int, notes: list[str]) -> list[float]:
@@ -140,19 +171,25 @@ def durations_in(table: Table, column: int, start: int, notes: list[str]) -> lis
     return durations
 
 
+def _day_in(cell: str) -> float | None:
+    """Return the midnight of a plain date in seconds since 1970, or None."""
+    day = date_in(cell)
+    return None if day is None or day % DAY_S else day
+
+
 def _days(table: Table, column: int) -> list[float]:
     """Return the midnight of each row's date in seconds since 1970. Raises ScenarioError if a cell is not a plain date."""
     days = []
     for row in table.rows:
         cell = row.cells[column]
-        if (day := date_in(cell)) is None or day % DAY_S:
+        if (day := _day_in(cell)) is None:
             allowed = "year, month and day, such as 2024-03-01"
             raise ScenarioError(table.where(row), cell[:60], allowed, f"not a date{cause_of_refusal(cell)}")
         days.append(day)
     return days
 
 
-def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_s: int) -> None:
+def _check_serial_days(table: Table, column: int, times: Sequence[float], ticks_per_s: int) -> None:
     """Raise ScenarioError if the numeric `times` of a column may be days, in which spreadsheets count dates and durations.
 
     Small numbers are seconds if they are multiples of 1 / `ticks_per_s`. Multiples of 1/60, as the frames of a video
@@ -177,7 +214,7 @@ def _check_serial_days(table: Table, column: int, times: list[float], ticks_per_
         raise ScenarioError(table.where(table.rows[0]), cells[0][:60], allowed, problem)
 
 
-def _check_days(table: Table, column: int, times: list[float]) -> None:
+def _check_days(table: Table, column: int, times: Sequence[float]) -> None:
     """Raise ScenarioError if a row has a later date in `column` but a smaller numeric time than another row."""
     dates = [row.cells[column] for row in table.rows]
     days = [date_in(cell) or number_in(cell) or 0.0 for cell in dates]
@@ -193,19 +230,17 @@ def _check_days(table: Table, column: int, times: list[float]) -> None:
             )
 
 
-def _check_midnight(
-    table: Table, cells: list[str], times: list[float], nodes: Sequence[int], notes: list[str]
-) -> None:
-    """Raise ScenarioError if a node's time of day goes back by over 12 hours, as that may mean the next day.
+def _check_midnight(moments: Moments, series: Sequence[Hashable], notes: list[str]) -> None:
+    """Raise ScenarioError if the time of day of a series goes back by over 12 hours, as that may mean the next day.
 
-    `cells`, `times` and `nodes` have each row's text, seconds and node. A smaller step back only adds a note.
+    `series` has each row's node or link. A smaller step back only adds a note.
     """
-    previous_time: dict[int, float] = {}
+    previous_time: dict[Hashable, float] = {}
     goes_back = False
-    for row, cell, t, node in zip(table.rows, cells, times, nodes, strict=True):
-        if previous_time.get(node, times[0]) - t > DAY_S / 2:
+    for k, (t, node) in enumerate(zip(moments.seconds, series, strict=True)):
+        if previous_time.get(node, moments.seconds[0]) - t > DAY_S / 2:
             allowed = "times with their dates, such as 2024-03-01 00:00:10; or, for one day, rows in the order of time"
-            raise ScenarioError(table.where(row), cell, allowed, "ambiguous: the same day, or after midnight")
+            raise moments.error(k, allowed, "ambiguous: the same day, or after midnight")
         goes_back |= t < previous_time.get(node, t)
         previous_time[node] = t
     if goes_back:
@@ -220,10 +255,9 @@ def _seconds_per(table: Table, title: str, unit: str) -> float:
     return SECONDS[unit]
 
 
-def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
-    """Return the seconds in the column's unit. Without a unit, the size of the first time tells how it counts from 1970."""
-    if unit := unit_in(title):
-        return _seconds_per(table, title, unit)
+def _scale_since_1970(moments: Moments, notes: list[str]) -> float:
+    """Return the seconds in the unit of a column that names none. The size of the earliest time tells how it counts."""
+    first = min(moments.seconds)
     # Unix times in seconds stay below this value until the year 2286.
     if first < 1e10:
         return 1.0
@@ -234,4 +268,4 @@ def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
     allowed = (
         "a column name such as time (ms), with s, ms, us, ns, min or h; or dates such as 2024-03-01 14:05:30"
     )
-    raise ScenarioError(table.name, f"{first:.0f}"[:60], allowed, "unknown unit of time")
+    raise moments.error(moments.seconds.index(first), allowed, "unknown unit of time")

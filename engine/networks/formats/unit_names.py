@@ -45,4 +45,5 @@ def unit_of_axis(title: str) -> str:
 def unit_in(title: str) -> str:
     """Return the unit in the name of a time, such as `ms` for `time (ms)`, `timeMs` and R's `time..ms.`, or ""."""
     last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title.rstrip("._"))[-1].lower()
-    return word_and_unit(title)[1] or (last if last in SECONDS else "")
+    unit = word_and_unit(title)[1] or (last if last in SECONDS else "")
+    return "" if unit in ("utc", "gmt") else unit

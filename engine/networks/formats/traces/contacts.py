@@ -5,12 +5,13 @@ with weights, so these formats fit only if the values give evidence of times.
 """
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import chain, compress, pairwise
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TRACE_S
 from engine.networks.explicit import SIGNALS
 from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
@@ -30,13 +31,12 @@ from engine.networks.formats.ratio_columns import MEASURES
 from engine.networks.formats.ratio_notes import notes_on_measures
 from engine.networks.formats.ratios import (
     channel_columns,
-    not_a_ratio,
     on_channel,
     ratios_in,
     uncounted_lines,
 )
 from engine.networks.formats.tables.table import table_of
-from engine.networks.formats.times import durations_in, seconds_in, title_with_unit
+from engine.networks.formats.times import durations_in, moments_in, title_with_unit
 from engine.networks.formats.titles import (
     meaning_of,
     word_and_unit,
@@ -140,21 +140,20 @@ class _Rows:
             for role in roles
             for row in table.rows
         ]
-        # Only the first column is expected to be in order, so each later time is a series of its own.
-        series = [0 if k < len(table.rows) else k for k in range(len(rows))]
         columns = {name: k for k, name in enumerate(("time", *date_role))}
-        times = seconds_in(replace(table, rows=rows, titles=[title, *date_role]), columns, series, notes)
-        for row, t in zip(rows, times, strict=True):
-            if not 0 <= t < float("inf"):
-                raise ScenarioError(table.where(row), row.cells[0][:60], "0 or more seconds", "not a time")
-        return times
+        stacked = replace(table, rows=rows, titles=[title, *date_role])
+        moments = moments_in(stacked, columns, self.ends, notes, is_one_log=True)
+        moments.check_range(MAX_TRACE_S)
+        return list(moments.seconds)
 
     def ratios(self) -> list[float]:
-        """The delivery ratio of each row, which is 1 in a table without such a column."""
+        """The delivery ratio of each row. It is 1 in a table without such a column, and where it is not reported."""
         ratios = ratios_in(self.table, self.columns)
-        if None in ratios:
-            raise not_a_ratio(self.table, self.table.rows[ratios.index(None)])
-        return [ratio or 0.0 for ratio in ratios]
+        if unreported := ratios.count(None):
+            self.recording.draft.notes.append(
+                f"rows whose delivery ratio is empty count as lossless: {unreported:,}"
+            )
+        return [1.0 if ratio is None else ratio for ratio in ratios]
 
     def finish(self, kind: str, what: str) -> NetworkFile:
         """The network of the recording."""
@@ -176,11 +175,11 @@ def _read_sightings(content: Content) -> NetworkFile:
     rows = _Rows(content, SIGHTING)
     times = rows.seconds("time")
     if rows.has_ratios or ("state" in rows.columns and _are_switches(rows.table, rows.columns["state"])):
-        changes = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
+        changes = _reported(rows, times)
         # A table with all the column names of a K7 trace follows that format's rules.
         if not content.columns and {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             return _as_k7_trace(rows, changes)
-        return _as_changes(rows, times, changes)
+        return _as_changes(rows, times, list(changes.values()))
     # Otherwise each row whose ratio is not 0 links its nodes for one sampling period.
     period_s = _period_s(times, rows.ends)
     sightings = compress(zip(times, rows.ends, strict=True), rows.ratios())
@@ -190,11 +189,25 @@ def _read_sightings(content: Content) -> NetworkFile:
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
 
 
-def _as_k7_trace(rows: _Rows, changes: list[_Change]) -> NetworkFile:
+def _reported(rows: _Rows, times: list[float]) -> dict[int, _Change]:
+    """Return the change that each row reports, by the row's index. Without a state, an empty ratio changes nothing."""
+    ratios: Sequence[float | None] = (
+        rows.ratios() if "state" in rows.columns else ratios_in(rows.table, rows.columns)
+    )
+    if unreported := ratios.count(None):
+        rows.recording.draft.notes.append(
+            f"rows whose delivery ratio is empty change no link: {unreported:,}"
+        )
+    return {k: (times[k], *rows.ends[k], ratio) for k, ratio in enumerate(ratios) if ratio is not None}
+
+
+def _as_k7_trace(rows: _Rows, changes: dict[int, _Change]) -> NetworkFile:
     """Return the network of a K7 trace that a spreadsheet has saved in another dialect."""
-    columns = channel_columns(rows.table)
-    channels = rows.table.column(columns[0]) if columns else [""] * len(changes)
-    measurements = (Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True))
+    columns, table = channel_columns(rows.table), rows.table
+    measurements = (
+        Measurement(*change, None, bool(columns and table.rows[k].at(columns[0])))
+        for k, change in changes.items()
+    )
     record(sorted(measurements), rows.recording)
     return rows.finish("contacts", "the rows of a K7 trace")
 

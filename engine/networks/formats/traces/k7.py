@@ -20,10 +20,13 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
+from engine.documents.limits import MAX_TRACE_S
 from engine.networks.formats.cells import is_number
+from engine.networks.formats.clock_changes import check_clock
 from engine.networks.formats.dates import date_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.moments import Moments
 from engine.networks.formats.notes import Note
 from engine.networks.formats.traces.k7_bursts import Measurement, record
 from engine.networks.formats.traces.recording import Recording
@@ -154,8 +157,12 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
         ends = (_node(row.source), _node(row.target))
         dbm = float(rssi) if is_number(rssi) else None
         parsed.append(Measurement(t, *ends, abs(float(ratio)), dbm, bool(row.channels)))
-    parsed.sort(key=attrgetter("t"))
-    return [m._replace(t=round(m.t - parsed[0].t, 6)) for m in parsed]
+    cells = [row.datetime.strip() for row in rows]
+    moments = Moments(content.name, [row.line for row in rows], cells, [m.t for m in parsed])
+    check_clock(moments, [(row.source, row.target) for row in rows])
+    first = min(moments.seconds, default=0.0)
+    moments._replace(seconds=[t - first for t in moments.seconds]).check_range(MAX_TRACE_S)
+    return [m._replace(t=round(m.t - first, 6)) for m in sorted(parsed, key=attrgetter("t"))]
 
 
 def _node(cell: str) -> str:

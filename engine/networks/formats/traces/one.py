@@ -6,9 +6,11 @@ Source: `StandardEventsReader` in github.com/akeranen/the-one. Its `Connectivity
 import re
 
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TRACE_S
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.moments import Moments
 from engine.networks.formats.traces.recording import Contact, Recording, time_origin
 
 _CONNECTION = re.compile(r"(?m)^[ \t]*+[\d.eE+-]++[ \t]++CONN[ \t]++\S++[ \t]++\S++[ \t]++(?i:up|down)\b")
@@ -33,7 +35,7 @@ def _read(content: Content) -> NetworkFile:
     Events about messages are counted and left out. Raises ScenarioError for any other line.
     """
     recording = Recording(content.name)
-    events, message_events = [], 0
+    events, lines, cells, message_events = [], [], [], 0
     for number, line in enumerate(content.text.split("\n"), 1):
         words, where = line.split(), f"{content.name}, line {number}"
         if not words or words[0].startswith("#"):
@@ -49,8 +51,11 @@ def _read(content: Content) -> NetworkFile:
             raise ScenarioError(where, words[4][:60], "up or down", "unknown state of a connection")
         a, b = (recording.draft.named(_host(word), where) for word in words[2:4])
         events.append((float(words[0]), a, b, "".join(words[5:]), words[4].lower() == "up"))
+        lines.append(number)
+        cells.append(words[0])
+    origin = time_origin(min((event[0] for event in events), default=0.0), recording.draft.notes)
+    Moments(content.name, lines, cells, [event[0] - origin for event in events]).check_range(MAX_TRACE_S)
     events.sort(key=lambda event: event[0])
-    origin = time_origin(events[0][0] if events else 0.0, recording.draft.notes)
     contacts: list[Contact] = []
     open_contacts: dict[tuple[frozenset[str], str], Contact] = {}  # by the two hosts and their interface
     # A repeated `up`, and a `down` without an `up`, change nothing. A contact that is never closed has no end.

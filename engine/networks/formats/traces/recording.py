@@ -82,8 +82,9 @@ class Recording:
             f"{a} – {b}" for t, a, b, is_up in first_switch.values() if t and not is_up and a != b
         ]:
             self.draft.notes.append(
-                f"links that are off from the start, because their first row switches them off: {len(initially_down):,}, "
-                f"such as {initially_down[0]}; if they worked until then, add rows that switch them on at the start"
+                f"links that are off from the start, because their earliest row switches them off: "
+                f"{len(initially_down):,}, such as {initially_down[0]}; "
+                "if they worked until then, add rows that switch them on at the start"
             )
 
     def add_contacts(self, contacts: Sequence[Contact], *, directed: bool = False) -> None:

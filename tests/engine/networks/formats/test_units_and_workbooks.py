@@ -100,6 +100,14 @@ def test_ambiguous_or_invalid_times_in_a_table_are_refused(titles, start, end, p
         read_movements(f"{titles},id,x,y\n{start},a,0,0\n{end},a,5,5\n".encode())
 
 
+@pytest.mark.parametrize(
+    "text", ["id,x (km),y (km)\na,0,0\nb,2e4,1", "time,id,x (km),y (km)\n0,a,0,0\n5,a,2e4,1"]
+)
+def test_a_coordinate_beyond_the_limit_is_quoted_in_its_own_unit(text):
+    with pytest.raises(ScenarioError, match=r'line 3, x \(km\): not a coordinate \(found "2e4"\)'):
+        open_file(text.encode())
+
+
 def workbook(rows, merged="", hidden=()):
     """Return an Excel workbook with `rows`, the merged range `merged`, and a hidden sheet with the rows `hidden`."""
     book, out = openpyxl.Workbook(), io.BytesIO()
