@@ -15,6 +15,7 @@ from engine.documents.device_info import hiding_secrets, refuse_other_output
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
+from engine.mobility.formats.at_rest import readings_at_rest
 from engine.mobility.formats.draft import Draft
 from engine.mobility.formats.format import Format as MovementFormat
 from engine.mobility.formats.table import table_readings
@@ -240,6 +241,7 @@ def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
             if not form.has_columns
             for r in movements.readings_of(form, content)
         ]
+        readings += readings_at_rest(content)
     formats_of_extension = [form.name for form in all_formats() if content.extension in form.extensions]
     if not any(reading.fit or reading.doubt for reading in readings):
         raise _unrecognised(content, [name for name in formats_of_extension if not _named(name).has_columns])
