@@ -19,7 +19,7 @@ from engine.networks.formats import draft as network_draft
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.geography import around, check_not_degrees, flat, origin_of
-from engine.networks.geo_origin import GeoOrigin, Place
+from engine.networks.geo_origin import AnyOrigin, GeoOrigin, Place, ProjectedOrigin
 
 
 class Stop(NamedTuple):
@@ -45,10 +45,10 @@ class MovementFile:
 class Draft:
     """The waypoints read so far. `where` is the location in the file, for errors. All methods raise ScenarioError.
 
-    nodes, origin: the ids and the geographic origin of a given network.
+    nodes, origin: the ids and the origin of a given network.
     """
 
-    def __init__(self, nodes: Sequence[str] | None = None, origin: GeoOrigin | None = None) -> None:
+    def __init__(self, nodes: Sequence[str] | None = None, origin: AnyOrigin = None) -> None:
         self.nodes, self.origin = nodes, origin
         self.in_degrees = False
         self.stops: defaultdict[int, list[Stop]] = defaultdict(list)
@@ -56,6 +56,7 @@ class Draft:
         self.jumps = False
         self.read_as = ""  # for a table: which columns and rows were read
         self.names: dict[int, str] = {}  # of a file that names its nodes, without a given network
+        self.first_lines: dict[int, str] = {}  # where each node has its first waypoint
 
     def node(self, cell: str, where: str) -> int:
         """Return the node number in a cell, after checking that the given network has such a node."""
@@ -92,11 +93,11 @@ class Draft:
     def on_map(self, places: Sequence[Place], where: str) -> list[tuple[float, float]]:
         """Return x and y in metres for latitudes and longitudes, on the given network's map or else on a new map."""
         self.in_degrees = True
-        if self.origin is not None and self.origin.globe:
+        if isinstance(self.origin, GeoOrigin) and self.origin.globe:
             allowed = "a network that spans at most 45 degrees of latitude and longitude"
             problem = "nodes move on a flat map, but this network lies on a globe"
             raise ScenarioError(where, "latitude and longitude", allowed, problem)
-        if self.origin is not None:
+        if isinstance(self.origin, GeoOrigin):
             return around(self.origin, places)
         if self.nodes is not None:
             allowed = (
@@ -117,6 +118,7 @@ class Draft:
         `where` is the location in the file, for the ScenarioError.
         """
         stops = self.stops[node]
+        self.first_lines.setdefault(node, where)
         if len(self.stops) > MAX_NODES:
             raise ScenarioError(
                 where, f"node {len(self.stops):,}", f"at most {MAX_NODES:,} nodes", "too many nodes"
@@ -135,15 +137,25 @@ class Draft:
     def _check_metres(self, name: str) -> None:
         """Refuse paths that look like degrees. Only their ends count, so that all nodes have the same weight."""
         points = [(stop.x, stop.y) for path in self.stops.values() for stop in (path[0], path[-1])]
-        if self.origin is not None:  # a node at rest shows degrees only by lying near the origin
+        if isinstance(self.origin, GeoOrigin):  # a node at rest shows degrees only by lying near the origin
             points.append((self.origin.longitude, self.origin.latitude))
         allowed = "a table of time, id, latitude and longitude; or metres with at most two decimals"
         check_not_degrees(points, name, allowed)
 
+    def _count_from_origin(self) -> None:
+        """Make coordinates such as UTM relative to the given network's origin, or to the corner of all paths."""
+        points = [(stop.x, stop.y) for path in self.stops.values() for stop in path]
+        if self.nodes is None and self.origin is None:
+            self.origin = ProjectedOrigin.of(points)
+        origin = self.origin
+        if isinstance(origin, ProjectedOrigin) and any(origin.is_near(*point) for point in points):
+            for path in self.stops.values():
+                path[:] = [Stop(t, *origin.relative(x, y)) for t, x, y in path]
+
     def finish(self, kind: str, name: str) -> MovementFile:
         """Return the movements and their network. `kind` is the format, and `name` is the file's name for errors."""
         # A table's reader has checked the unit, but without the network's origin.
-        if not self.in_degrees and (self.origin is not None or not self.read_as):
+        if not self.in_degrees and (isinstance(self.origin, GeoOrigin) or not self.read_as):
             self._check_metres(name)
         # Map the number of each node that has waypoints to its id: from the given network, or else from the file.
         ids = {
@@ -152,12 +164,16 @@ class Draft:
         }
         if self.nodes is not None and 0 < len(ids) < len(self.nodes):
             self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
-        if self.origin is not None and not self.in_degrees:
+        if not self.in_degrees:
+            self._count_from_origin()
+        if isinstance(self.origin, GeoOrigin) and not self.in_degrees:
             self.notes.append(f"x and y were read as metres to the east and south of {self.origin}")
-        network = network_draft.Draft(notes=list(self.notes), origin=self.origin, knows_unit=True)
+        network = network_draft.Draft(
+            notes=list(self.notes), origin=self.origin, knows_unit=True, knows_origin=True
+        )
         for index, node in ids.items():
             # A node starts at the x and y of its first waypoint, which is (t, x, y).
-            network.node(node, name, position=self.stops[index][0][1:])
+            network.node(node, self.first_lines[index], position=self.stops[index][0][1:])
         network_file = network.finish(kind, name, positions_only=True)
         paths: dict[str, tuple[tuple[float, float, float], ...]] = {
             node: tuple(self.stops[index]) for index, node in ids.items()

@@ -1,0 +1,141 @@
+"""Tests that coordinates such as UTM, and degrees in a graph's `pos`, do not reach a link."""
+
+import json
+import math
+
+import networkx as nx
+import pytest
+
+import ringcast
+from engine.core.errors import ScenarioError
+from engine.mobility.formats.registry import read_movements
+from engine.networks.formats.registry import write_network
+from engine.networks.topology import load_topology
+from engine.scenario.read_file import open_file
+from engine.scenario.scenario import as_document
+from engine.scenario.share_link import decode
+from engine.sweeps.public import public_sweep
+
+UTM = {"a": (465210.1, 5247130.0), "b": (465330.0, 5247190.7), "c": (465400.0, 5247020.0)}
+RELATIVE = [(0.1, 110), (120, 170.7), (190, 0)]
+ORIGIN = {"x": 465210, "y": 5247020}
+TABLE = "id,easting,northing\n" + "".join(f"{node},{x},{y}\n" for node, (x, y) in UTM.items())
+TRACK = "time,id,x,y\n0,a,465210.1,5247130\n9,a,465250,5247020\n"
+
+
+def graph_with(positions):
+    graph = nx.path_graph(list(positions))
+    nx.set_node_attributes(graph, positions, "pos")
+    return graph
+
+
+def run(topology, **settings):
+    return ringcast.run(
+        topology=topology, protocol="flooding", duration_s=1, engine="interpreted", **settings
+    )
+
+
+def points(topology):
+    return [(node.x, node.y) for node in topology.nodes]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        TABLE,
+        json.dumps(nx.node_link_data(graph_with(UTM))),
+        "\n".join(nx.generate_gml(graph_with(UTM))),
+        "time,id,x,y\n" + "".join(f"{t},{v},{x},{y}\n" for t in (0, 5) for v, (x, y) in UTM.items()),
+    ],
+    ids=["table", "node-link", "gml", "movements"],
+)
+def test_projected_coordinates_count_from_an_origin_and_exports_give_them_back(text):
+    topology = open_file(text.encode()).network.topology
+    assert (points(topology), topology.origin.model_dump()) == (RELATIVE, ORIGIN)
+    nodes = json.loads(write_network(topology.build(), "netjson"))["nodes"]
+    assert {node["id"]: tuple(node["properties"].values()) for node in nodes} == UTM
+
+
+def test_a_graph_with_an_unplaced_node_hides_its_coordinates_too():
+    graph = graph_with(UTM)
+    graph.add_edge("c", "d")
+    topology = open_file(json.dumps(nx.node_link_data(graph)).encode()).network.topology
+    assert points(topology) == [*RELATIVE, (None, None)]
+    assert topology.build().true_points()[:3] == list(UTM.values())
+
+
+@pytest.mark.parametrize("rows", ["a,5000,7000\nb,5100,7000", "a,-90000,0\nb,90000,80000"])
+def test_local_coordinates_stay_as_they_are(rows):
+    topology = open_file(f"id,x,y\n{rows}".encode()).network.topology
+    assert topology.origin is None
+    assert points(topology) == [tuple(map(float, row.split(",")[1:])) for row in rows.split()]
+
+
+def test_nodes_at_exactly_the_range_stay_linked():
+    rows = "".join(f"n{k},465210,{5247130 + 1.2 * k}\n" for k in range(30))
+    topology = open_file(f"id,x,y\n{rows}".encode()).network.topology
+    assert len(topology.model_copy(update={"range_m": 1.2}).build().links) == 29
+
+
+def test_movements_count_from_the_origin_of_their_own_network_or_of_the_given_network():
+    own = read_movements(TRACK.encode(), "t.csv")
+    assert own.network.topology.origin.model_dump() == ORIGIN
+    origin = open_file(TABLE.encode()).network.topology.origin
+    for text in (TRACK, "time,id,x,y\n0,a,0.1,110\n9,a,40,0\n"):
+        given = read_movements(text.encode(), "t.csv", list(UTM), origin=origin)
+        assert given.mobility.paths == own.mobility.paths == {"a": ((0, 0.1, 110), (9, 40, 0))}
+    with pytest.raises(ScenarioError, match="no geographic origin"):
+        read_movements(b"time,id,lat,lon\n0,a,47.1,9.3\n9,a,47.2,9.3\n", "t.csv", list(UTM), origin=origin)
+
+
+def test_a_link_has_relative_nodes_commands_and_paths_and_gives_the_same_run():
+    joins = {"t": 0.5, "do": "add-node", "id": "d", "x": 465220, "y": 5247030}
+    mobility = {"kind": "trace", "paths": {"b": [[0, *UTM["b"]], [0.5, 465310, 5247120]]}}
+    with pytest.warns(UserWarning, match="before the start-up had ended"):
+        result = run(graph_with(UTM), range_m=150, events=[joins], mobility=mobility)
+    assert result.graph().nodes["a"]["pos"] == UTM["a"]
+    assert result.graph().nodes["d"]["pos"] == (465220, 5247030)
+    shared = decode(result.link).scenario
+    assert (points(shared.topology), shared.topology.origin) == (RELATIVE, None)
+    assert (shared.events[0].x, shared.events[0].y) == (10, 10)
+    assert shared.mobility.paths["b"] == ((0, 120, 170.7), (0.5, 100, 100))
+    with pytest.warns(UserWarning, match="before the start-up had ended"):
+        assert ringcast.run(as_document(shared), engine="interpreted").digest == result.digest
+
+
+def test_a_servers_sweep_has_no_true_coordinates():
+    base = {"topology": {"origin": ORIGIN}, "events": [{"do": "move-node", "x": 465220, "y": 5247030}]}
+    assert public_sweep({"base": base})["base"] == {
+        "topology": {},
+        "events": [{"do": "move-node", "x": 10, "y": 10}],
+    }
+
+
+def test_degrees_in_pos_become_metres_around_an_origin():
+    graph = graph_with({"a": (8.541, 47.371), "b": (8.641, 47.371), "c": (8.741, 47.371)})
+    with pytest.warns(UserWarning, match="pos was read as longitude and latitude"):
+        result = run(graph, range_m=1000)
+    assert result.graph().number_of_edges() == 0
+    shared = decode(result.link).scenario.topology
+    step_m = 111_195 * 0.1 * math.cos(math.radians(47.371))
+    assert shared.origin is None
+    assert points(shared) == [(pytest.approx(k * step_m, abs=1), 0) for k in (-1, 0, 1)]
+
+
+def test_a_scenario_that_states_true_coordinates_keeps_them_and_its_link_warns():
+    nodes = [{"id": node, "x": x, "y": y} for node, (x, y) in UTM.items()]
+    result = run({"kind": "explicit", "nodes": nodes, "range_m": 200})
+    with pytest.warns(UserWarning, match="may reveal where the nodes are"):
+        assert points(decode(result.link).scenario.topology) == list(UTM.values())
+
+
+@pytest.mark.parametrize(
+    ("origin", "path"),
+    [({"x": 1}, "y"), ({"x": "a", "y": 1}, "x"), ({"latitude": 91, "longitude": 0}, "latitude")],
+)
+def test_an_error_names_the_field_of_either_kind_of_origin(origin, path):
+    with pytest.raises(ScenarioError) as caught:
+        load_topology(
+            {"kind": "explicit", "nodes": [{"id": "a", "x": 0, "y": 0}], "range_m": 1, "origin": origin}
+        )
+    assert caught.value.path == f"topology.origin.{path}"
