@@ -1,6 +1,7 @@
 """Tests how the standalone HTML file becomes a folder for a static host, and how a server offers both."""
 
 import base64
+import errno
 import gzip
 import json
 import re
@@ -14,6 +15,7 @@ from backend.cli import main
 from backend.http import static_page
 from backend.http.static_page import DOCUMENT, publish
 from backend.live.timeline.snapshot_cache import Prepared
+from engine import ENGINE_VERSION
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, scenario
@@ -124,6 +126,28 @@ def test_a_server_serves_the_web_ui_that_simulates_in_the_visitors_browser(
     assert "immutable" in worker.headers["cache-control"]
     assert server.http.get("/page/%2e%2e/ringcast.sqlite3").status_code == 404
     assert own_server(page_file=page.parent / "nothing.html").http.get("/page/").status_code == 404
+
+
+@pytest.mark.slow
+def test_a_full_disk_gives_503_and_leaves_no_half_of_a_page(
+    own_server: Callable[..., Serving], page: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server, write = own_server(page_file=page), Path.write_bytes
+
+    def write_half(path: Path, content: bytes) -> None:
+        is_page = b'"worker":"python/' in content
+        write(path, content[: len(content) // 2] if is_page else content)
+        if is_page:
+            raise OSError(errno.ENOSPC, "No space left on device")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(Path, "write_bytes", write_half)
+        refused = server.http.get("/page/")
+    assert (refused.status_code, refused.json()["error"]["message"]) == (503, "the server's disk is full")
+    left = {path.name for path in (server.settings.data / "page").iterdir()}
+    assert left == {".ringcast-page", "python", "ringcast.html"}
+    for name in ("", f"{ENGINE_VERSION}.html"):
+        assert server.http.get(f"/page/{name}").text.endswith("</html>")
 
 
 @pytest.fixture

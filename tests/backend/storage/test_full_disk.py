@@ -1,5 +1,7 @@
-"""Tests a restart on a full disk after a crash, when the latest rows are only in the write-ahead log."""
+"""Tests writes to a full disk, and a restart there when the latest rows are only in the write-ahead log."""
 
+import errno
+import pickle
 import shutil
 import sqlite3
 from contextlib import closing
@@ -7,11 +9,16 @@ from types import SimpleNamespace
 
 import pytest
 
+from backend.http.session_processes.calls import carry_out
+from backend.jobs import folders
 from backend.jobs.table import Table
 from backend.live.wire.connection import Close
 from backend.storage import store as store_module
 from backend.storage.store import Parked, Progress, Store
+from backend.system.outputs import is_disk_full
 from engine import ENGINE_VERSION
+from engine.sweeps import Folder, load_sweep
+from tests.backend.http.expensive_inputs import link, sweep
 from tests.backend.support import Viewer, scenario
 
 COMMAND = {"t": 2.0, "do": "fail-node", "node": "2"}
@@ -69,6 +76,28 @@ def test_sessions_and_links_in_the_log_get_503_and_return_when_there_is_room(cra
     assert server.http.get("/api/sessions/today/scenario").status_code == 200
     assert server.http.get("/api/sessions/yesterday/scenario").json()["events"][-1] == COMMAND
     assert server.http.get("/api/sessions/never/scenario").status_code == 404
+
+
+@pytest.mark.slow
+def test_a_short_link_that_does_not_fit_on_the_disk_gets_503(own_server):
+    server = own_server()
+    with server.server.state.store.database() as db:
+        db.execute("PRAGMA max_page_count = 1")  # SQLite raises this to the present size
+    name = "".join(map(str, range(5_000)))
+    notes = [{"t": 1, "do": "note", "text": name[at : at + 150]} for at in range(0, len(name), 150)]
+    response = server.http.post("/api/links", json=link(events=notes))
+    assert (response.status_code, response.json()["error"]["message"]) == (503, "the server's disk is full")
+
+
+def test_a_worker_reports_the_full_disk_and_leaves_no_half_of_a_sweep_folder(tmp_path, monkeypatch):
+    def no_room(folder):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(Folder, "begin", no_room)
+    call = folders.make, (tmp_path, "id", load_sweep(sweep(scenario())))
+    _, error = pickle.loads(carry_out(pickle.dumps(call)))  # noqa: S301
+    assert is_disk_full(error)
+    assert not (tmp_path / "id").exists()
 
 
 def test_after_a_clean_stop_a_full_disk_hides_nothing(tmp_path, full_disk):
