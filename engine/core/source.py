@@ -4,11 +4,15 @@ Instructions change with each version of Python, so the rest of the loader sees 
 """
 
 import dis
+import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import lru_cache
 from itertools import pairwise, takewhile
-from types import CodeType, FunctionType
+from types import CodeType, FunctionType, ModuleType
 from typing import Any, NamedTuple
+
+from engine.core.author_code.newer_types import LazyImport
 
 _GLOBAL_READS = ("LOAD_GLOBAL", "LOAD_NAME")
 _ATTRIBUTE_READS = ("LOAD_ATTR", "LOAD_SUPER_ATTR")
@@ -61,6 +65,34 @@ def global_names(code: CodeType) -> set[str]:
     return {x.name for x in references(code) if isinstance(x, _GlobalRead)}
 
 
+def resolve_imports(f: FunctionType) -> None:
+    """Execute the lazy imports whose names a function reads. Until then, a namespace has a proxy in place of the value."""
+    namespace = f.__globals__
+    if not any(isinstance(namespace.get(name), LazyImport | ModuleType) for name in names(f.__code__)):
+        return  # most functions need no disassembly
+    for read in references(f.__code__):
+        if isinstance(read, _GlobalRead):
+            value = _resolved(namespace, read.name)
+            for name in read.attributes:
+                value = attribute_of(value, name) if isinstance(value, ModuleType) else None
+
+
+def attribute_of(module: ModuleType, name: str) -> Any:
+    """Return a variable of a module, or None. A lazy import of it is executed, as in `lazy import package.name`."""
+    if name not in vars(module) and f"{module.__name__}.{name}" in getattr(sys, "lazy_modules", ()):
+        with suppress(ImportError):
+            getattr(module, name, None)
+    return _resolved(vars(module), name)
+
+
+def _resolved(namespace: dict[str, Any], name: str) -> Any:
+    """Return a variable or None, after replacing the proxy of a lazy import by its value."""
+    if isinstance(value := namespace.get(name), LazyImport):
+        with suppress(ImportError):  # the code may expect this, and otherwise fails when it runs
+            value = namespace[name] = value.resolve()
+    return value
+
+
 def columns(code: CodeType) -> set[tuple[int | None, int]]:
     """Return the column ranges of a code object's instructions, which tell lambdas in the same line apart."""
     return {(begin, end) for _, _, begin, end in code.co_positions() if end}
@@ -74,6 +106,7 @@ def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
         f = ahead.pop()
         if isinstance(f, FunctionType) and id(f) not in found:
             found[id(f)] = f
+            resolve_imports(f)
             ahead += [f.__globals__[name] for name in sorted(names(f.__code__)) if name in f.__globals__]
     return list(found.values())
 

@@ -11,6 +11,8 @@ from math import isfinite
 from types import FunctionType, MethodType
 from typing import Any
 
+from engine.core.author_code.newer_types import DICTIONARIES
+
 MOST_LETTERS = 200
 DEEPEST = 5
 COLLECTIONS = (list, tuple, set, frozenset, deque)
@@ -33,7 +35,7 @@ def text_of(value: Any, room: int = MOST_LETTERS, depth: int = 0) -> str:
     if (attributes := attributes_of(value)) is not None and not _has_own_repr(type(value)):
         named = ((f"{name}=", x) for name, x in attributes.items())
         return listed(f"{type(value).__name__}(", named, len(attributes), ")")
-    if isinstance(value, dict):
+    if isinstance(value, DICTIONARIES):
         keyed = ((f"{text_of(key, room, depth + 1)}: ", x) for key, x in value.items())
         return listed("{", keyed, len(value), "}")
     # An empty collection is left to `repr`, which writes `set()` for an empty set. A deque always looks like a list.
@@ -49,7 +51,7 @@ def attributes_of(value: Any) -> Mapping[str, Any] | None:
     """The attributes of a named tuple, a dataclass or an object of the protocol's own; None for other values."""
     if isinstance(value, tuple) and hasattr(value, "_fields"):
         return dict(zip(value._fields, value, strict=True))
-    if callable(value) or isinstance(value, (int, float, str, dict, Enum, *COLLECTIONS)):
+    if callable(value) or isinstance(value, (int, float, str, Enum, *DICTIONARIES, *COLLECTIONS)):
         return None
     if is_dataclass(value):
         return {field.name: getattr(value, field.name, None) for field in fields(value)}
@@ -97,6 +99,6 @@ def json_of(value: Any) -> Any:
         return value.hex()
     if (attributes := attributes_of(value)) is not None:
         return {name: json_of(x) for name, x in attributes.items()}
-    if isinstance(value, dict):
+    if isinstance(value, DICTIONARIES):
         return {key if isinstance(key, str) else repr(key): json_of(x) for key, x in value.items()}
     return [json_of(x) for x in value] if isinstance(value, COLLECTIONS) else repr(value)

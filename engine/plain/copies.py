@@ -14,6 +14,7 @@ from itertools import chain
 from types import NoneType
 from typing import Any
 
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.plain.values import NodeId, Publication
 
 _IMMUTABLE = frozenset((NoneType, bool, int, float, str, bytes, timedelta, NodeId, Publication))
@@ -41,7 +42,7 @@ def _copier(value: Any) -> Callable[[], Any] | None:
     """Return a function that copies a container or a record, or None if nothing in the value can be changed."""
     if isinstance(value, Enum):
         return None
-    if isinstance(value, dict) and _IMMUTABLE.issuperset(map(type, chain(value, value.values()))):
+    if isinstance(value, DICTIONARIES) and _IMMUTABLE.issuperset(map(type, chain(value, value.values()))):
         return value.copy
     parts, build = _taken_apart(value)
     part_copiers = copiers(parts)
@@ -62,7 +63,7 @@ def _taken_apart(value: Any) -> tuple[list[Any], Callable[[list[Any]], Any]]:
     kind = type(value)
     if isinstance(value, tuple):
         return list(value), partial(tuple.__new__, kind)
-    if isinstance(value, dict):
+    if isinstance(value, DICTIONARIES):
         factory = (value.default_factory,) if hasattr(value, "default_factory") else ()
         parts = list(chain.from_iterable(value.items()))
         return parts, lambda new: kind(*factory, dict(zip(new[::2], new[1::2], strict=True)))

@@ -4,6 +4,7 @@ import inspect
 from pathlib import PurePath
 from types import FunctionType
 
+from engine.core.author_code.annotations import signature_of
 from engine.core.source import string_literals
 from engine.plain.own_code import OwnCode
 from engine.plain.protocol import Protocol
@@ -75,5 +76,5 @@ class Device:
 
 def _has_arguments_of_hook(method: FunctionType) -> bool:
     """Whether the method's arguments after `self` and the node have the documented names."""
-    names = [name.strip("_") for name in inspect.signature(method).parameters]
+    names = [name.strip("_") for name in signature_of(method).parameters]
     return names[2:] in (["name", "arguments"], ["name", "args"])

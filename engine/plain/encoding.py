@@ -18,8 +18,21 @@ from inspect import formatannotation, get_annotations
 from itertools import islice
 from operator import attrgetter
 from types import NoneType, UnionType
-from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import (
+    Annotated,
+    Any,
+    Literal,
+    NamedTuple,
+    NoReturn,
+    TypeVar,
+    Union,
+    get_args,
+    get_origin,
+    get_type_hints,
+)
 
+from engine.core.author_code.annotations import filled_in, type_variables
+from engine.core.author_code.newer_types import FrozenDict
 from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
@@ -55,7 +68,7 @@ _COLLECTIONS: dict[Any, tuple[tuple[type, ...], Callable[..., Any]]] = {
 }
 """By annotation: the types that may be sent, and the type that arrives."""
 _UNSORTED = {set, frozenset}
-_DICTIONARIES = (dict, defaultdict, OrderedDict, Counter)
+_DICTIONARIES = (dict, defaultdict, OrderedDict, Counter, FrozenDict)
 _FACTORIES = (None, int, float, bool, str, list, tuple, dict, SortedSet, Counter, deque)
 """The factories that a sent `defaultdict` may have. Like a deque's `maxlen`, they cost nothing on the air."""
 
@@ -175,7 +188,12 @@ class Types:
         """Return the codec for an annotation. Raises CannotSend."""
         if hint not in self._known:
             codec = self._known[hint] = Declared(hint)  # first, because a type may contain itself
+            frozen: list[Form] = []
             for form in self._forms(hint):
+                (frozen.append if FrozenDict in form.types else codec.allow)(form)
+            for (
+                form
+            ) in frozen:  # these get the last tags, because digests depend on the tags of all other types
                 codec.allow(form)
         return self._known[hint]
 
@@ -245,10 +263,12 @@ class Types:
 
 def _meaning(hint: Any) -> Any:
     """Return the annotation for which an alias, a type variable or a scalar type of NumPy stands, or else `hint`."""
+    if hint is None or get_origin(hint) is Annotated:  # `get_type_hints` does not look into an alias
+        return NoneType if hint is None else get_args(hint)[0]
     if hasattr(hint, "__supertype__"):  # a NewType
         return hint.__supertype__
     if hasattr(hint, "__value__"):  # from a `type` statement
-        return _filled_in(hint.__value__, hint)
+        return filled_in(hint.__value__, hint)
     if isinstance(hint, TypeVar):  # no annotation has given it a type
         return Union[hint.__constraints__ or hint.__bound__ or Any]  # noqa: UP007
     origin = get_origin(hint) or hint
@@ -486,24 +506,9 @@ def _field_types(hint: Any) -> dict[str, Any]:
     types = get_type_hints(kind, localns={kind.__name__: kind})
     # An inherited field gets its type arguments from the list of bases, as in `class Counted(Box[int])`.
     if inherited := [
-        name for name, x in types.items() if _type_variables(x) and name not in get_annotations(kind)
+        name for name, x in types.items() if type_variables(x) and name not in get_annotations(kind)
     ]:
         for base in reversed(vars(kind).get("__orig_bases__", kind.__bases__)):
             if is_dataclass(get_origin(base) or base):
                 types |= {name: x for name, x in _field_types(base).items() if name in inherited}
-    return {name: _filled_in(x, hint) for name, x in types.items()}
-
-
-def _filled_in(part: Any, whole: Any) -> Any:
-    """Replace the type variables in the annotation `part` by the arguments of `whole`, such as `int` in `Box[int]`."""
-    given = dict(zip(getattr(get_origin(whole), "__parameters__", ()), get_args(whole), strict=False))
-    if not (arguments := tuple(given.get(x, x) for x in _type_variables(part))):
-        return part
-    return arguments[0] if isinstance(part, TypeVar) else part[arguments]
-
-
-def _type_variables(hint: Any) -> tuple[Any, ...]:
-    """Return the type variables that occur in an annotation. Those of a bare generic class are the class's own."""
-    if isinstance(hint, TypeVar):
-        return (hint,)
-    return getattr(hint, "__parameters__", ()) if get_origin(hint) else ()
+    return {name: filled_in(x, hint) for name, x in types.items()}

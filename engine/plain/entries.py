@@ -19,6 +19,7 @@ from enum import Enum
 from types import BuiltinMethodType, FunctionType, MemberDescriptorType, MethodType, ModuleType
 from typing import Any
 
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.plain.node_random import NodeRandom
 from engine.plain.protocol import Protocol, Recipients, Timer
 from engine.plain.values import Publication
@@ -89,8 +90,9 @@ def _parts(value: Any) -> list[Any]:
             *(value.__kwdefaults__ or {}).values(),
             *attribute_values,
         ]
-    if isinstance(value, dict):
-        return [*dict.keys(value), *dict.values(value), *attribute_values]
+    for mapping in DICTIONARIES:
+        if isinstance(value, mapping):
+            return [*mapping.keys(value), *mapping.values(value), *attribute_values]
     for kind in _COLLECTIONS:
         if isinstance(value, kind):
             return [*kind.__iter__(value), *attribute_values]  # without sorting a set

@@ -8,6 +8,7 @@ from functools import lru_cache, partial
 from types import FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.plain.protocol import Protocol, Recipients, Timer
 from engine.plain.values import Publication
 
@@ -33,7 +34,7 @@ def values_in(roots: Iterable[Any]) -> Iterator[tuple[Any, int]]:
 
 def _parts(value: Any) -> Iterable[Any]:
     """Return the values that a container, object or closure directly refers to."""
-    if isinstance(value, dict):
+    if isinstance(value, DICTIONARIES):
         return (*value, *value.values())
     for kind in _COLLECTIONS:
         if isinstance(value, kind):

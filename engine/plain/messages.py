@@ -1,14 +1,16 @@
 """Builds the engine's message type for a method with `@message`, and packs and unpacks its arguments."""
 
 import inspect
-from collections import namedtuple
+from collections import defaultdict, namedtuple
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields, is_dataclass
 from datetime import timedelta
 from operator import attrgetter
 from types import FunctionType
-from typing import Any, get_type_hints
+from typing import Any
 
+from engine.core.author_code.annotations import annotations_of, hints_from, signature_of
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.contents import Packed, without_hops
 from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
@@ -35,7 +37,7 @@ class Signature:
     def __init__(self, method: FunctionType) -> None:
         self.method, self.types = method, Types()
         # The first two parameters are `self` and `sender`, which are not sent.
-        parameters = list(inspect.signature(method).parameters.values())[2:]
+        parameters = list(signature_of(method).parameters.values())[2:]
         self._signature = inspect.Signature([p.replace(annotation=p.empty) for p in parameters])
         hints = _hints(method, [p.name for p in parameters])
         self.names = tuple(p.name for p in parameters)
@@ -117,12 +119,9 @@ class Signature:
 
 def _hints(method: FunctionType, names: Sequence[str]) -> dict[str, Any]:
     """The annotations of these arguments. Names in quotes may refer to variables of an enclosing function."""
-    # A temporary class has only these annotations, so that those of `sender` and the result are not evaluated.
-    holder = type(
-        "Holder", (), {"__annotations__": {k: x for k, x in method.__annotations__.items() if k in names}}
-    )
+    annotations = {name: x for name, x in annotations_of(method).items() if name in names}
     method = inspect.unwrap(method)  # a decorator may come from another module
-    return get_type_hints(holder, method.__globals__, dict(inspect.getclosurevars(method).nonlocals))
+    return hints_from(annotations, method.__globals__, dict(inspect.getclosurevars(method).nonlocals))
 
 
 class _Arguments(Packed):
@@ -183,9 +182,9 @@ def _scrambled(value: Any, stream: Stream, env: Env) -> Any:
         return (2 * value if kind is float else value) * stream.uniform()
     if kind is Publication:
         return Publication(0, stream.below(env.channels), _scrambled(value.publisher, stream, env))
-    if isinstance(value, dict):
-        for key, x in value.items():  # like a dataclass, this is the receiver's own copy
-            value[key] = _scrambled(x, stream, env)
+    if isinstance(value, DICTIONARIES):
+        entries = {key: _scrambled(x, stream, env) for key, x in value.items()}
+        return kind(value.default_factory, entries) if isinstance(value, defaultdict) else kind(entries)
     if is_dataclass(value) and not isinstance(value, type):
         for field in fields(value):  # this is the receiver's own copy
             object.__setattr__(value, field.name, _scrambled(getattr(value, field.name), stream, env))

@@ -22,6 +22,7 @@ from types import FunctionType
 from typing import Any
 
 from engine.core.author_code.code_warnings import warn_at
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.source import names as names_in_code
 from engine.plain.values import NodeId
 
@@ -35,7 +36,7 @@ _HASTE = 5  # multiplies the costs if names equal indices, as in most sweeps, wh
 _SAMPLE, _LARGE_SAMPLE = 4, 1000
 _SEQUENCES = (list, tuple, deque, range, array)
 _SETS: tuple[type, ...] = (set, frozenset, type({}.keys()))
-_CONTAINERS: tuple[type, ...] = (dict, *_SETS, *_SEQUENCES, type({}.values()))
+_CONTAINERS: tuple[type, ...] = (*DICTIONARIES, *_SETS, *_SEQUENCES, type({}.values()))
 _NODE, _NUMBER, _NAME = object(), object(), object()
 _PROBLEMS = {
     COMPARE: "compares a node with a {0}",

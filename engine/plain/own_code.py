@@ -8,9 +8,19 @@ from functools import cached_property, partial
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.source import Access, attribute_accesses, first_arguments, global_names, nested_codes
+from engine.core.author_code.newer_types import DICTIONARIES, Sentinel
+from engine.core.source import (
+    Access,
+    attribute_accesses,
+    first_arguments,
+    global_names,
+    nested_codes,
+    resolve_imports,
+)
 from engine.plain import own_modules
 from engine.plain.protocol import Protocol
+
+_MARKERS = (object, Sentinel)
 
 
 class OwnCode:
@@ -72,13 +82,14 @@ class OwnCode:
             return [thing.fget, thing.fset, thing.fdel]
         if isinstance(thing, cached_property | partial):
             return [thing.func]
-        if isinstance(thing, dict | list | tuple):  # such as a table of handlers
-            return [x for x in (thing.values() if isinstance(thing, dict) else thing) if callable(x)]
+        if isinstance(thing, (*DICTIONARIES, list, tuple)):  # such as a table of handlers
+            items: Any = thing.values() if isinstance(thing, DICTIONARIES) else thing
+            return [x for x in items if callable(x) or type(x) in _MARKERS]
         kind: Any = type(thing)
-        is_own = kind is object or (kind.__module__ != "builtins" and self._is_own(kind.__module__))
+        is_own = kind in _MARKERS or (kind.__module__ != "builtins" and self._is_own(kind.__module__))
         if is_own and not isinstance(thing, Protocol | Enum):
             # An instance that compares by identity, such as `object()`, is a marker: a copy would not be equal to it.
-            self.markers += [thing] * (kind.__eq__ is object.__eq__)
+            self.markers += [thing] * (kind in _MARKERS or kind.__eq__ is object.__eq__)
             return [kind, getattr(thing, "__dict__", {}).get("__wrapped__")]
         return [thing.__wrapped__] if callable(thing) and hasattr(thing, "__wrapped__") else _method_of(thing)
 
@@ -93,6 +104,7 @@ class OwnCode:
             # Of a library's function, follow only the function that it wraps, which is the last item.
             return referenced if is_generated else referenced[-1:]
         self.functions.append(f)
+        resolve_imports(f)
         variables = (f.__globals__.get(name) for name in sorted(global_names(f.__code__)))
         referenced += [x for x in variables if not isinstance(x, ModuleType)]
         return referenced + self._used(own_modules.uses(f, is_file=self._is_file))

@@ -20,7 +20,7 @@ from types import FunctionType, ModuleType
 from typing import Any, cast
 
 from engine.core.origin import RINGCAST, STANDARD_LIBRARY
-from engine.core.source import Import, references
+from engine.core.source import Import, attribute_of, references
 
 PRIVATE = "ringcast_plugin_"
 # A Spark distribution brings PySpark and Py4J without installing them.
@@ -90,6 +90,10 @@ class Importer:
         """Return whether the plug-in has a module or package of this name at its top level."""
         return any(name.partition(".")[0] == package for name in self.modules)
 
+    def provides(self, name: str, namespace: Mapping[str, Any], level: int) -> bool:
+        """Return whether an import with `level` leading dots concerns one of the plug-in's modules."""
+        return self.has(_absolute(name, namespace, level).partition(".")[0]) or (level > 0 and self.has(""))
+
     def module(self, name: str) -> ModuleType | None:
         """Return the plug-in's module with this full name, or None."""
         return self.modules.get(name)
@@ -105,7 +109,7 @@ class Importer:
         """Import as `__import__` does."""
         full_name = _absolute(name, globals or {}, level)
         package = full_name.partition(".")[0]
-        if not self.has(package) and not (level and self.has("")):
+        if not self.provides(name, globals or {}, level):
             return builtins.__import__(name, globals, locals, fromlist or (), level)
         if (module := self.module(full_name)) is None:
             # With a `name`, Python 3.15 would import the private package while it formats the error, and fail.
@@ -165,8 +169,9 @@ class _Uses:
 
     def _attribute(self, module: ModuleType, name: str) -> Any:
         """Record and return an attribute of a module, or return None if there is no such attribute."""
+        value = attribute_of(module, name)
         self.uses |= {(module, x): None for x in ("__name__", name) if x in vars(module)}
-        return vars(module).get(name)
+        return value
 
     def read(self, value: Any, attributes: Sequence[str]) -> None:
         """If the value is a module of the author, record this chain of attributes as far as it leads through modules."""

@@ -5,14 +5,15 @@ set of nodes does not change when nodes are removed or join. A single node must 
 such as 15 for a node is a name. Real nodes accept only names.
 """
 
+from annotationlib import ForwardRef
 from collections.abc import Set
 from enum import Enum
 from functools import lru_cache
-from inspect import get_annotations
 from math import inf, isnan
 from types import NoneType, UnionType
 from typing import Annotated, Any, ClassVar, Final, Literal, Union, get_args, get_origin
 
+from engine.core.author_code.annotations import annotations_of, expanded
 from engine.core.author_code.numbers import python_value
 from engine.core.declare import Param
 from engine.core.errors import ProtocolBug
@@ -80,7 +81,7 @@ def is_set_of_nodes(cls: type, name: str) -> bool:
 
 def _own_hints(cls: type, base: type) -> list[tuple[str, Any]]:
     """Return (name, annotation) for the public attributes that `base` annotates and that have a default in `cls`."""
-    hints = {} if base in Protocol.__mro__ else get_annotations(base)
+    hints = {} if base in Protocol.__mro__ else annotations_of(base)
     return [
         (name, x)
         for name, x in hints.items()
@@ -94,13 +95,14 @@ def _has_default(cls: type, name: str) -> bool:
 
 
 def _evaluated(base: type, name: str, hint: Any) -> Any:
-    """Return an annotation, evaluated in its module if it is a string, as with `from __future__ import annotations`."""
-    if not isinstance(hint, str):
-        return hint
+    """Return an annotation without aliases. A string, as with `from __future__ import annotations`, is evaluated first."""
     # The module's namespace is taken from the first method of the class that has one.
     namespaces = (x.__globals__ for x in vars(base).values() if hasattr(x, "__globals__"))
     try:
-        return eval(hint, {"Literal": Literal, "Annotated": Annotated, **next(namespaces, {})})  # noqa: S307 (the author's own code)
+        if isinstance(hint, str):
+            hint = eval(hint, {"Literal": Literal, "Annotated": Annotated, **next(namespaces, {})})  # noqa: S307 (the author's own code)
+        hint = hint.evaluate() if isinstance(hint, ForwardRef) else hint
+        return hint if get_origin(hint) in (ClassVar, Final) else expanded(hint)
     except NameError as error:
         raise ProtocolBug(f"the annotation of {name} cannot be read: {error}", name, remedy=_KINDS) from None
 

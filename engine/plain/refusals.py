@@ -6,6 +6,7 @@ from collections.abc import Iterator, MappingView
 from contextlib import suppress
 from typing import Any
 
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.author_code.numbers import numpy_bases
 from engine.core.errors import ProtocolBug
 from engine.plain.encoding import CannotSend, Types, Unfit
@@ -14,7 +15,7 @@ from engine.plain.values import Publication
 SENDABLE = (
     "numbers, strings, nodes, publications, dataclasses, and lists, tuples, sets and dictionaries of these"
 )
-_BUILT_IN = (int, float, str, bytes, list, tuple, set, frozenset, deque, dict)
+_BUILT_IN = (int, float, str, bytes, list, tuple, set, frozenset, deque, *DICTIONARIES)
 
 
 def replacement(kind: Any) -> str | None:

@@ -16,12 +16,13 @@ from operator import is_
 from typing import Any
 from weakref import WeakValueDictionary, finalize
 
+from engine.core.author_code.newer_types import DICTIONARIES, FrozenDict
 from engine.core.author_code.simulating import RunScope, current_scope
 from engine.plain.sets import CHANGES, SortedFrozenSet, SortedSet, sorted_kind
 
 _DEEPEST_CONSTANT = 4
 _MOST_REMEMBERED = 1_000
-_NESTING = (dict, defaultdict, OrderedDict, list, tuple)
+_NESTING = (dict, defaultdict, OrderedDict, FrozenDict, list, tuple)
 
 
 class SetView(SortedSet):
@@ -79,6 +80,8 @@ class _Copy:
             return  # a loop may be iterating over the copy
         if type(self.kept) is tuple:
             self.kept = tuple(self._agreed.values())
+        elif type(self.kept) is FrozenDict:
+            self.kept = FrozenDict(self._agreed)
         elif type(self.kept) is list:
             self.kept[:] = self._agreed.values()
         else:
@@ -105,11 +108,11 @@ class _Copy:
 
 
 def _values(container: Any) -> Any:
-    return container.values() if isinstance(container, dict) else container
+    return container.values() if isinstance(container, DICTIONARIES) else container
 
 
 def _entries(container: Any) -> dict[Any, Any]:
-    return dict(container.items() if isinstance(container, dict) else enumerate(container))
+    return dict(container.items() if isinstance(container, DICTIONARIES) else enumerate(container))
 
 
 def _are_same(a: dict[Any, Any], b: dict[Any, Any]) -> bool:

@@ -12,6 +12,7 @@ from datetime import timedelta
 from enum import Enum
 from typing import Any, NoReturn
 
+from engine.core.author_code.newer_types import FrozenDict, Sentinel
 from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.plain.values import NodeId
@@ -52,8 +53,10 @@ def _rank(value: Any, depth: int = 0) -> tuple[Any, ...]:
     if isinstance(value, set | frozenset):  # sorting its items twice would double the time at each level
         items = set.__iter__(value) if isinstance(value, set) else frozenset.__iter__(value)
         return ("a set", sorted(_rank(x, depth) for x in items))
-    if isinstance(value, timedelta):
-        return ("a duration", value)
+    if isinstance(value, FrozenDict):
+        return ("a dictionary", sorted(_rank(x, depth) for x in value.items()))
+    if isinstance(value, timedelta | Sentinel):
+        return ("a duration", value) if isinstance(value, timedelta) else ("class sentinel", [value.__name__])
     if python_type(value.__class__):
         return _rank(python_value(value))
     # Any other object is ordered by its class name, and then by the values of its fields or attributes.

@@ -15,9 +15,10 @@ from dataclasses import fields, is_dataclass
 from enum import Enum
 from functools import cached_property
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
-from typing import Any, NewType, get_args, get_origin, get_type_hints
+from typing import Any, NewType, get_args, get_origin
 
-from engine.core.source import global_names, nested_codes
+from engine.core.author_code.annotations import annotations_of, hints_from
+from engine.core.source import global_names, nested_codes, resolve_imports
 from engine.plain import own_modules
 from engine.plain.protocol import Protocol
 from engine.plain.readings import later_member
@@ -42,19 +43,18 @@ class Annotations:
             x.__name__: x for x in self._classes if x.__module__ == module and x.__name__ not in namespace
         }
         classes |= {thing.__name__: thing} if isinstance(thing, type) else {}
-        holder = type("Holder", (), {"__annotations__": annotations})
-        return get_type_hints(holder, namespace, classes, include_extras=include_extras)
+        return hints_from(annotations, namespace, classes, include_extras=include_extras)
 
     def hints(self, cls: type) -> dict[str, Any]:
         """Return the types of a class's annotations, or nothing if an annotation fails."""
         try:
-            return self._evaluate(cls, inspect.get_annotations(cls), include_extras=False)
+            return self._evaluate(cls, annotations_of(cls), include_extras=False)
         except Exception:  # an annotation that nothing evaluates may be any text
             return {}
 
     def evaluated(self, thing: type | FunctionType) -> dict[str, Any]:
         """Return the annotations as values. An annotation that fails stays, since the protocol loaded without it."""
-        annotations = inspect.get_annotations(thing)
+        annotations = annotations_of(thing)
         for name, hint in annotations.items():
             with suppress(Exception):
                 annotations |= self._evaluate(thing, {name: hint}, include_extras=True)
@@ -204,6 +204,7 @@ class Description:
 
     def _function(self, f: FunctionType) -> Iterator[str]:
         """Describe one of the author's functions: its source, defaults, closure and the globals that it reads."""
+        resolve_imports(f)
         codes = list(nested_codes(f.__code__))
         if definition := source_of(f).definition:
             yield definition

@@ -8,6 +8,8 @@ from difflib import get_close_matches
 from types import FunctionType
 from typing import Any
 
+from engine.core.author_code.annotations import signature_of
+from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.declare import Count, Mean
 from engine.core.profile import Profile
 from engine.core.promises import Promises
@@ -75,14 +77,14 @@ def mistakes_in(cls: type, own: dict[str, Any]) -> Iterator[Mistake]:
 
 def _is_setting(name: str, value: Any) -> bool:
     """Whether the value has the type that the setting `name` requires."""
-    if name == "metrics" and isinstance(value, dict):
+    if name == "metrics" and isinstance(value, DICTIONARIES):
         return all(isinstance(key, str) and isinstance(x, Count | Mean) for key, x in value.items())
     return isinstance(value, _SETTINGS[name][0])
 
 
 def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mistake]:
     """Yield the errors in one method, such as wrong arguments, `yield` or `await`, or the misspelt name of a hook."""
-    parameters = list(inspect.signature(method).parameters.values())
+    parameters = list(signature_of(method).parameters.values())
     waits = inspect.isgeneratorfunction(method) or inspect.iscoroutinefunction(method)
     if waits and (name in HOOKS or is_message(method) or inspect.iscoroutinefunction(method)):
         yield (
@@ -134,7 +136,7 @@ def _of_method(cls: type[Any], name: str, method: FunctionType) -> Iterator[Mist
 def _fits(method: FunctionType, hook: str) -> bool:
     """Whether the method accepts the arguments with which this hook is called."""
     try:
-        inspect.signature(method).bind(*_ARGUMENTS[hook].split(", "))
+        signature_of(method).bind(*_ARGUMENTS[hook].split(", "))
     except TypeError:
         return False
     return True

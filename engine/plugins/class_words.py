@@ -2,13 +2,13 @@
 
 import ast
 import builtins
-import inspect
 import re
 from collections.abc import Iterator
 from traceback import walk_tb
 from types import FunctionType, MethodType, TracebackType
 from typing import Any
 
+from engine.core.author_code.annotations import signature_of
 from engine.core.contents import NodeObjects
 from engine.core.errors import ProtocolBug
 from engine.documents.wording import listed, nearest
@@ -113,7 +113,7 @@ def _without_sender(error: ProtocolBug, objects: NodeObjects | None) -> Words:
     if objects is not None and (
         send_error := re.match(r"the message (\w+) cannot be sent: too many", str(error))
     ):
-        _, *parameters = inspect.signature(getattr(objects.cls, send_error[1])).parameters
+        _, *parameters = signature_of(getattr(objects.cls, send_error[1])).parameters
         # The parameter after `self` may well be the sender if its name suggests that.
         if not re.search("send|^_|^src|^source|^from|^peer|^neighbo", parameters[0]):
             corrected_header = f"def {send_error[1]}(self, sender, {', '.join(parameters)})"
@@ -135,7 +135,7 @@ def _of_timer(error: BaseException) -> Words:
     function, count = timer._function, len(timer._arguments)
     if missing_self := _lacks_self(function):
         return missing_self
-    name, names = function.__name__, list(inspect.signature(function).parameters)
+    name, names = function.__name__, list(signature_of(function).parameters)
     function_text = (
         f"self.{name}" if isinstance(function, MethodType) else name.replace("<lambda>", "function")
     )
@@ -147,7 +147,7 @@ def _of_timer(error: BaseException) -> Words:
 def _lacks_self(function: Any) -> Words | None:
     """Return the explanation for a method of the protocol whose first argument is not `self`; else None."""
     if isinstance(function, MethodType) and isinstance(function.__self__, Protocol):
-        name, names = function.__name__, list(inspect.signature(function.__func__).parameters)
+        name, names = function.__name__, list(signature_of(function.__func__).parameters)
         if names[:1] != ["self"]:
             return Words(
                 f"{name} lacks the argument self", f"Write def {name}({', '.join(['self', *names])})"
@@ -303,8 +303,7 @@ def _call(text: str, call: ast.Call, at: TracebackType) -> Words | None:
     if missing_self := _lacks_self(called):
         return missing_self
     parameters = [
-        str(p.replace(annotation=p.empty, default=p.empty))
-        for p in inspect.signature(called).parameters.values()
+        str(p.replace(annotation=p.empty, default=p.empty)) for p in signature_of(called).parameters.values()
     ]
     remedy = f"Write {written}({', '.join(parameters)})"
     if hasattr(called, "is_message"):

@@ -1,14 +1,14 @@
 """Finds errors in a plug-in's declaration before it runs, and gives each a source line and a remedy."""
 
-import inspect
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from keyword import iskeyword
 from math import inf
 from numbers import Integral, Real
-from typing import Any, NamedTuple, get_args, get_origin, get_type_hints
+from typing import Any, NamedTuple, get_args, get_origin
 
+from engine.core.author_code.annotations import field_hints, signature_of
 from engine.core.declare import SLOTS_AND_TRAILER, Ints, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
@@ -176,7 +176,7 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
     for layer in spec.layers:
         for declared in (layer.state, *layer.on, *layer.back, *(message.type for message in layer.messages)):
             yield from _readable(declared, layer)
-        hints = get_type_hints(layer.state)
+        hints = field_hints(layer.state)
         for state_field in fields(layer.state):
             for axis in state_field.axes:
                 if not (
@@ -197,7 +197,7 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
             yield Mistake(
                 f"{message.shape!r} is not a message shape", f"Use {', '.join(SHAPES)}", message.shape
             )
-        hints = get_type_hints(message.type)
+        hints = field_hints(message.type)
         for name, hint in hints.items():
             if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
                 remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"
@@ -258,7 +258,7 @@ def _instead_of_field(layer: Layer, field: str) -> str:
 
 def _entry_type(declared: type, field: str) -> Any:
     """Return the innermost element type of a field that is declared as nested lists."""
-    hint = get_type_hints(declared)[field]
+    hint = field_hints(declared)[field]
     while get_origin(hint) is list and get_args(hint):
         hint = get_args(hint)[0]
     return hint
@@ -308,7 +308,7 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
 def _takes(rule: Any, arguments: str, layer: Layer) -> Iterator[Mistake]:
     """Yield an error if the rule cannot be called with these comma-separated arguments."""
     try:
-        inspect.signature(rule).bind(*arguments.split(", "))
+        signature_of(rule).bind(*arguments.split(", "))
     except TypeError, ValueError:
         name = getattr(rule, "__name__", repr(rule))
         location = rule if hasattr(rule, "__code__") else layer.name

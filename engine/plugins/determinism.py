@@ -30,7 +30,8 @@ CHANGES = {
     "setdefault", "update", "difference_update", "extendleft", "fill", "intersection_update", "reverse", "rotate",
     "sort", "symmetric_difference_update",
 }  # fmt: skip
-IN_PLACE = {"heapify", "heappop", "heappush", "heappushpop", "heapreplace", "insort", "shuffle"}
+_HEAP = ("heapify", "heappop", "heappush", "heappushpop", "heapreplace")
+IN_PLACE = {*_HEAP, *(f"{name}_max" for name in _HEAP), "insort", "shuffle"}
 """Functions that change their first argument. Only classes are refused for them, so that released plug-ins load."""
 
 

@@ -8,6 +8,7 @@ import linecache
 import sys
 import warnings
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from hashlib import blake2b
 from importlib.machinery import PathFinder
 from importlib.util import decode_source
@@ -73,6 +74,8 @@ class Folder(Importer):
         # numba's cache finds classes by their module, so equal sources get equal names on every machine.
         self.main = ModuleType(f"{PRIVATE}{blake2b(text.encode(), digest_size=8).hexdigest()}")
         self.modules[""] = ModuleType(self.main.__name__)  # for `from . import common`
+        self.builtins["__lazy_import__"] = self._import_lazily
+        self._postponed: list[tuple[Any, ...]] = []
 
     @property
     def origin(self) -> Origin:
@@ -82,6 +85,34 @@ class Folder(Importer):
     def run(self) -> None:
         """Execute the plug-in's own file."""
         self.execute(self.main, self._path, self._text)
+        for arguments in self._postponed:  # the list may grow while the loop runs
+            with suppress(ImportError):  # it is raised again if the name is used
+                self(*arguments)
+
+    def _import_lazily(
+        self,
+        name: str,
+        globals: dict[str, Any],
+        locals: Any,
+        fromlist: Sequence[str] | None,
+        level: int,
+        *_: Any,
+    ) -> Any:
+        """Replace `__lazy_import__`. A library is imported lazily, but the plug-in's modules must be read before `close`.
+
+        They are imported at once, because Python's proxy would look in `sys.modules`. Only an import that fails, as in a
+        cycle, is postponed.
+        """
+        arguments = name, globals, locals, fromlist, level
+        if self.provides(name, globals, level):
+            with suppress(Exception):
+                module = self(*arguments)
+                if all(hasattr(module, x) for x in fromlist or ()):
+                    return module
+            self._postponed.append(arguments)
+        # Python's own function refuses to be called from within a function.
+        namespace = {"arguments": (name, globals, locals, fromlist or (), level)}
+        return eval("__lazy_import__(*arguments)", namespace)  # noqa: S307
 
     def close(self) -> None:
         """Read no further files, because they would be neither hashed nor sent."""

@@ -6,6 +6,7 @@ from hashlib import blake2b
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
+from engine.core.author_code.annotations import annotations_of
 from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
 from engine.layers.application import CHANNELS
@@ -117,7 +118,7 @@ def digest_of_base(spec: ProtocolSpec) -> str:
 
 def _added_declaration(spec: ProtocolSpec, classes: Sequence[type]) -> str:
     """Describe the parameters and messages that these classes of the author add to a built-in base, or declare again."""
-    annotated = {name for cls in classes for name in inspect.get_annotations(cls)}
+    annotated = {name for cls in classes for name in annotations_of(cls)}
     members = {name.upper() for cls in classes for name in vars(cls)}
     parameters = sorted(repr(p._replace(size=None)) for p in spec.params if p.name in annotated)
     messages = sorted(repr((m.name, m.shape, fields(m.type))) for m in spec.messages if m.name in members)

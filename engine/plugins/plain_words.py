@@ -2,7 +2,6 @@
 
 import ast
 import builtins
-import inspect
 import linecache
 import re
 import sys
@@ -10,6 +9,7 @@ from itertools import islice
 from types import FrameType, TracebackType
 from typing import Any, NamedTuple
 
+from engine.core.author_code.annotations import signature_of
 from engine.core.declare import NoState, ProtocolSpec
 from engine.core.errors import ProtocolBug
 from engine.documents.wording import listed, nearest
@@ -330,7 +330,7 @@ def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
     """Explain a call of the function `qualified` with wrong arguments. `how` is Python's word, such as "missing"."""
     owner, _, name = qualified.rpartition(".")
     is_net = bool(owner) and hasattr(Port, name)
-    parameters = inspect.signature(getattr(Port, name) if is_net else frame.f_globals[name]).parameters
+    parameters = signature_of(getattr(Port, name) if is_net else frame.f_globals[name]).parameters
     name, arguments = f"net.{name}" if is_net else name, ", ".join(p for p in parameters if p != "self")
     problem = {"missing": "too few arguments", "takes": "too many arguments"}.get(
         how, "an argument with a wrong name"

@@ -8,6 +8,8 @@ from contextlib import suppress
 from types import FunctionType, MethodType, ModuleType
 from typing import Any, TypeAlias
 
+from engine.core.author_code.annotations import signature_of
+from engine.core.source import resolve_imports
 from engine.plugins.parts import is_foreign
 
 Shared: TypeAlias = dict[str, Any]
@@ -43,13 +45,14 @@ class Scope:
         bindings = Counter(x.id for x in written if x not in in_place)
         bindings.update(x.arg for x in nodes if isinstance(x, ast.arg))
         bindings.update(x.name for x in nodes if isinstance(x, ast.MatchAs) and x.name)
+        resolve_imports(f)
         # Globals and closure variables are shared, unless a local variable hides them.
         self._values = {name: value for name, value in f.__globals__.items() if name not in bindings}
         for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
             with suppress(ValueError):  # an empty cell
                 self._values[name] = None if name in bindings else cell.cell_contents
         # So are default arguments, the values in `given`, and the class that a class method receives.
-        parameters = inspect.signature(f, follow_wrapped=False).parameters.values()
+        parameters = signature_of(f, follow_wrapped=False).parameters.values()
         passed = {p.name: p.default for p in parameters if p.default is not p.empty} | given
         if owner is not None and isinstance(inspect.getattr_static(owner, f.__name__, None), classmethod):
             passed |= {} if f.__name__.startswith("__") else dict.fromkeys(f.__code__.co_varnames[:1], owner)
