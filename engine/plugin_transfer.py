@@ -4,13 +4,10 @@ A plug-in file is sent as source code, with its other modules. A protocol that P
 notebook, is pickled by value (`engine.plugins.pickles`).
 """
 
-import ast
 import base64
 import linecache
-import reprlib
 import sys
-from collections.abc import Iterator, Mapping, Sequence, Set
-from contextlib import suppress
+from collections.abc import Mapping, Sequence
 from importlib import import_module
 from pathlib import PurePath
 from types import FunctionType
@@ -20,12 +17,12 @@ from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.source import global_names
-from engine.plain.own_modules import Use
 from engine.plugins import load, loops, pickles
 from engine.plugins.folder import remember_source
 from engine.plugins.loaded_source import source_of
 from engine.plugins.parts import own_functions
 from engine.plugins.relative_paths import RelativePaths
+from engine.plugins.used_source import Used, used_part
 
 
 def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> dict[str, Any]:
@@ -52,10 +49,16 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
     homes += [module for module, _ in pickled.uses if for_storage]
     files = {f.__code__.co_filename: "" for f in functions}
     files |= {file: x.__name__ for x in homes if x and (file := vars(x).get("__file__"))}
+    sources = {path: _text(path, functions) for path in files}
     if relative:
-        sources = {relative.of(x, files[x]): _used_part(x, functions, pickled.uses) for x in files}
-    else:
-        sources = {path: _text(path, functions) for path in files}
+        sources = {path: _used_part(path, text, functions, pickled) for path, text in sources.items()}
+        # The hash of a lambda covers its whole line, which may have lost a part.
+        lambdas = (f for f in pickled.functions if f.__code__.co_name == "<lambda>")
+        if cut := {
+            f for f in lambdas if source_of(f).definition.strip() not in sources[f.__code__.co_filename]
+        }:
+            pickled = pickles.Pickled(spec, import_module(pickler), relative, without_source=cut)
+        sources = {relative.of(path, files[path]): text for path, text in sources.items()}
     sources = {path: text for path, text in sorted(sources.items()) if text}
     return identity | {"pickle": base64.b64encode(pickled.data).decode(), "sources": sources}
 
@@ -66,53 +69,23 @@ def _text(path: str, functions: Sequence[FunctionType]) -> str:
     current = "".join(linecache.getlines(path))
     if len(texts) == 1 and "" not in texts:
         return texts.pop()
-    note = f"# {PurePath(path).name} had changed since it was imported, so its source is not stored.\n"
-    return note if texts and current else current
+    return _lost(path) if texts and current else current
 
 
-def _used_part(path: str, functions: Sequence[FunctionType], uses: Sequence[Use]) -> str:
-    """Blank all lines of a file, except its classes, these functions, and the assignments of the variables they use."""
-    text, local = _text(path, functions), [f for f in functions if f.__code__.co_filename == path]
-    try:
-        statements = ast.parse(text).body
-    except SyntaxError:
+def _lost(path: str) -> str:
+    return f"# {PurePath(path).name} had changed since it was imported, so its source is not stored.\n"
+
+
+def _used_part(path: str, text: str, functions: Sequence[FunctionType], pickled: pickles.Pickled) -> str:
+    """Return the part of a file's text that the protocol uses."""
+    if text == _lost(path):
         return text
-    used = {name: vars(module)[name] for module, name in uses if vars(module).get("__file__") == path}
-    used |= {x: f.__globals__[x] for f in local for x in global_names(f.__code__) & f.__globals__.keys()}
-    namespace = local[0].__globals__ if local else used
-    lines, kept = text.split("\n"), set[int]()
-    for statement in statements:
-        first = min(x.lineno for x in (statement, *getattr(statement, "decorator_list", ())))
-        numbers = range(first, (statement.end_lineno or first) + 1)
-        is_used = _assigned(statement) & used.keys() or any(
-            f.__code__.co_firstlineno in numbers for f in local
-        )
-        if is_used or isinstance(statement, ast.ClassDef):
-            kept.update(numbers)
-            for number, name, value in _other_values(statement, namespace):
-                lines[number - 1] += (
-                    f"  # but {name} was loaded as {' '.join(reprlib.repr(value).splitlines())}"
-                )
-    return "\n".join(line if k in kept else "" for k, line in enumerate(lines, 1)) if statements else text
-
-
-def _assigned(statement: ast.stmt) -> set[str]:
-    """Return the variables to which a statement assigns, if it is an assignment."""
-    if not isinstance(statement, ast.Assign | ast.AnnAssign | ast.AugAssign):
-        return set()
-    return {x.id for x in ast.walk(statement) if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store)}
-
-
-def _other_values(statement: ast.stmt, namespace: Mapping[str, Any]) -> Iterator[tuple[int, str, Any]]:
-    """Yield (last line, name, value) for each plain value in `namespace` that differs from its assigned literal."""
-    if isinstance(statement, ast.ClassDef) and isinstance(cls := namespace.get(statement.name), type):
-        for inner in statement.body:
-            yield from _other_values(inner, vars(cls))
-    for name in sorted(_assigned(statement) & namespace.keys()):
-        if isinstance(value := namespace[name], int | float | str | tuple | list | dict | Set):
-            with suppress(ValueError, TypeError):  # it is not a literal
-                if ast.literal_eval(getattr(statement, "value", None) or ast.Pass()) != value:
-                    yield statement.end_lineno or statement.lineno, name, value
+    local = [f for f in functions if f.__code__.co_filename == path]
+    variables = {
+        name: vars(module)[name] for module, name in pickled.uses if vars(module).get("__file__") == path
+    }
+    variables |= {x: f.__globals__[x] for f in local for x in global_names(f.__code__) & f.__globals__.keys()}
+    return used_part(text, Used([f.__code__ for f in local], pickled.classes, variables, pickled.constants))
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:

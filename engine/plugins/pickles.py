@@ -10,20 +10,23 @@ The data is a series of pickles that share their objects: the protocol, lists of
 
 import dataclasses
 import io
+import os
 import pickle
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, MappingView, Set
 from contextlib import suppress
 from enum import Enum
 from functools import _lru_cache_wrapper, lru_cache, partial, singledispatch
-from inspect import get_annotations, ismemberdescriptor
+from inspect import ismemberdescriptor
 from types import CodeType, FunctionType, ModuleType
-from typing import Any, NewType, TypeVar, cast
+from typing import Any, cast
 
+from engine.core.author_code.annotations import annotations_of
+from engine.core.author_code.newer_types import DICTIONARIES, LazyImport
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.origin import Origin
-from engine.core.source import global_names
+from engine.core.source import global_names, resolve_imports
 from engine.plain import own_modules
 from engine.plain.own_modules import Importer, Use
 from engine.plugins import load, loaded_source, loops, parts
@@ -31,6 +34,7 @@ from engine.plugins.class_hash import Annotations, is_dispatcher
 from engine.plugins.earlier.other_python import OtherPythonUnpickler, is_stub
 from engine.plugins.earlier.pickles import PickledClass, Unpickler, present_form
 from engine.plugins.relative_paths import RelativePaths
+from engine.plugins.type_pickles import TypePickles
 
 PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
 """The version of Python whose bytecode the pickles of this process contain."""
@@ -39,11 +43,22 @@ PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
 class Pickled:
     """The pickles of a protocol in `data`, and the author's `functions`, `classes` and `uses` of modules in them.
 
-    With `paths`, the pickles name source files by these relative paths. Raises ScenarioError.
+    With `paths`, the pickles are for storage. They name source files by these relative paths, they never contain a script's
+    namespace, and `constants` has their strings and numbers. Raises ScenarioError.
+
+    without_source: functions whose source is left out. The receiver then cannot compute the hash, and keeps the given hash.
     """
 
-    def __init__(self, spec: ProtocolSpec, cloudpickle: Any, paths: RelativePaths | None = None) -> None:
-        self._paths = paths
+    def __init__(
+        self,
+        spec: ProtocolSpec,
+        cloudpickle: Any,
+        paths: RelativePaths | None = None,
+        without_source: Set[FunctionType] = frozenset(),
+    ) -> None:
+        self._paths, self._without_source = paths, without_source
+        self.constants: set[tuple[type, Any]] = set()
+        self._types = TypePickles(self._is_own)
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         functions, classes = parts.own_functions(spec), parts.own_classes(spec)
@@ -55,6 +70,12 @@ class Pickled:
         try:
             self.data = self._dumps(spec)
             self.uses = list(self._used)
+        except _WholeScript as error:
+            problem = f"it refers to all variables of {error}, which would be stored with the results"
+            allowed = (
+                "code that names the variables that it uses, without keeping globals() or its own module"
+            )
+            raise ScenarioError("protocol", spec.name, allowed, problem) from None
         except Exception as error:  # an object can raise any error when it is pickled
             problem = f"it cannot be sent to workers{self._culprit()}: {error}"
             allowed = "global variables and class attributes that pickle can save; or a plug-in file"
@@ -70,19 +91,40 @@ class Pickled:
             return self._reduce(pickler, value)
 
         data, base = io.BytesIO(), self._cloudpickle.CloudPickler
-        pickler = type("Pickler", (base,), {"reducer_override": reducer_override})(data)
+        # Pickle shows every object to `persistent_id`, and only some to `reducer_override`.
+        hooks = {"reducer_override": reducer_override} | (
+            {"persistent_id": self._inspect} if self._paths else {}
+        )
+        pickler = type("Pickler", (base,), hooks)(data)
         # A protocol written as a class is sent as that class and its members, and any other as a copy of its declaration.
         if (objects := spec.objects) is None:
             pickler.dump(dataclasses.replace(spec))
         else:
             classes = [cls for cls in objects.classes if not parts.is_built_in_class(cls)]
-            pickler.dump((objects.cls, list(_members(classes)), classes, parts.digest_of_base(spec)))
+            hashed = None if self._without_source else classes
+            pickler.dump((objects.cls, list(_members(classes)), hashed, parts.digest_of_base(spec)))
         done = 0
         while used := list(self._used)[done:]:
             done += len(used)
+            for module in {module for module, _ in used if self._paths and _is_script(module, spec)}:
+                if self._used.keys() >= set(own_modules.contents(module)):
+                    raise _WholeScript(module.__name__)
             pickler.dump([(module, name, vars(module)[name]) for module, name in used])
         pickler.dump(self._builtins)
         return data.getvalue()
+
+    def _inspect(self, value: Any) -> None:
+        """Record a constant that is written. Refuse the namespace of a module, or a copy of it, whatever refers to it."""
+        if type(value) in (str, bytes, int, float):  # the minus of a literal is an operator
+            self.constants.add((type(value), value if isinstance(value, str | bytes) else abs(value)))
+        elif isinstance(value, MappingView):  # such as `globals().values()`
+            self._inspect(dict(getattr(value, "mapping", {})))
+        # The globals of a copied function have the receiver's built-in names.
+        elif (
+            isinstance(value, DICTIONARIES)
+            and value.get("__builtins__", self._builtins) is not self._builtins
+        ):
+            raise _WholeScript(value.get("__name__", "a module"))
 
     def _is_own_module(self, name: object) -> bool:
         return str(name) in self._names or own_modules.is_own(str(name))
@@ -102,17 +144,23 @@ class Pickled:
             if (value, "__name__") not in self._used:
                 self._used |= dict.fromkeys(own_modules.contents(value))
             return ModuleType, (value.__name__,)
-        is_own = isinstance(
-            value, type | FunctionType | TypeVar | NewType | _lru_cache_wrapper
-        ) and self._is_own(value)
-        if reduced := _special(value, is_own=is_own):
+        is_own = isinstance(value, type | FunctionType | _lru_cache_wrapper) and self._is_own(value)
+        if reduced := _special(value, is_own=is_own) or self._types.reduce(value):
             return reduced
         # cloudpickle refers to importable modules by name, unless they are registered.
         module = sys.modules.get(value.__module__) if is_own else None
         if module is not None and module.__name__ not in self._cloudpickle.list_registry_pickle_by_value():
             self._cloudpickle.register_pickle_by_value(module)
             self._registered.append(module)
-        reduced = self._cloudpickle.CloudPickler.reducer_override(pickler, value)
+        reduce = partial(self._cloudpickle.CloudPickler.reducer_override, pickler)
+        if isinstance(value, FunctionType) and self.is_authors(value):
+            resolve_imports(value)
+        try:
+            reduced = reduce(value)
+        except Exception:  # cloudpickle evaluates the annotations of a function that it copies
+            if not isinstance(value, FunctionType):
+                raise
+            reduced = reduce(_without_annotations(value))
         if reduced is not NotImplemented and isinstance(value, FunctionType):
             return self._function(value, *reduced)
         # cloudpickle gives a state only for a class that it copies.
@@ -124,7 +172,8 @@ class Pickled:
             self.functions.append(f)
             self._used |= dict.fromkeys(own_modules.uses(f))
         # The hash also has the source of a library's wrapper, whose file is not sent.
-        definition = loaded_source.source_of(f).definition if is_authors or self._is_own(f) else None
+        has_source = (is_authors or self._is_own(f)) and f not in self._without_source
+        definition = loaded_source.source_of(f).definition if has_source else None
         state[1]["__annotations__"] = self._annotations.evaluated(f)
         arguments[1]["__builtins__"] = self._builtins  # these are the globals of the copy
         if self._paths:
@@ -141,7 +190,7 @@ class Pickled:
     def _class(self, cls: type, make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
         """Change how cloudpickle rebuilds a class: with evaluated annotations, its slots and its qualified name."""
         self.classes += [cls] if self._is_own(cls) else []
-        if get_annotations(cls):
+        if annotations_of(cls):
             state[0]["__annotations__"] = self._annotations.evaluated(cls)
         # From Python 3.14 on, a function computes the annotations. Its closure holds the namespace of the class, with a
         # descriptor `__weakref__` that Python 3.15 cannot unpickle.
@@ -173,6 +222,31 @@ class Pickled:
         return ""
 
 
+class _WholeScript(Exception):
+    """Raised if a pickle would contain all variables of the module with this name."""
+
+
+def _is_script(module: ModuleType, spec: ProtocolSpec) -> bool:
+    """Return whether a module is the main program, or defines the protocol."""
+    return module.__name__ == "__main__" or vars(module).get("__file__", "") == (
+        spec.origin and spec.origin.path
+    )
+
+
+def _without_annotations(f: FunctionType) -> FunctionType:
+    """Return a function that differs from this function only in having no annotations."""
+    twin = FunctionType(
+        f.__code__, f.__globals__, f.__name__, f.__defaults__, f.__closure__, f.__kwdefaults__
+    )
+    twin.__module__, twin.__qualname__, twin.__doc__, twin.__dict__ = (
+        f.__module__,
+        f.__qualname__,
+        f.__doc__,
+        vars(f),
+    )
+    return twin
+
+
 def _with_relative_path(pickler: Any, value: Any, paths: RelativePaths) -> Any:
     """Tell pickle how to rebuild a value that names a source file, with the relative path. Return None for all others."""
     if isinstance(value, CodeType):
@@ -191,10 +265,12 @@ def _special(value: Any, *, is_own: bool) -> Any:
         return loops.counter, ()
     if value is dataclasses.MISSING:
         return getattr, (dataclasses, "MISSING")
+    if value is os.environ:  # a copy would have all environment variables
+        return getattr, (os, "environ")
+    if isinstance(value, LazyImport):  # the import has failed, and this raises its error
+        value.resolve()
     if is_own and isinstance(value, _lru_cache_wrapper):  # pickle would store only its name
         return _cached, (value.__wrapped__, value.cache_parameters())
-    if is_own and isinstance(value, NewType):
-        return NewType, (vars(value)["__name__"], value.__supertype__), vars(value)
     if is_own and is_dispatcher(value):
         return _dispatcher, (dict(value.registry),)
     return None

@@ -56,10 +56,10 @@ def test_an_edit_without_a_reload_warns_and_is_neither_hashed_nor_stored(tmp_pat
 
 def test_the_stored_source_has_the_constants_that_are_used_with_their_values(tmp_path):
     with imported(write(tmp_path, FILES)) as cls:
-        write(tmp_path, FILES, ("costs.py", "GAIN = 1", "GAIN = 22"), ("mine.py", "STEP = 3", "STEP = 44"))
+        write(tmp_path, FILES, ("costs.py", "GAIN = 1", "GAIN = 2222"), ("mine.py", "STEP = 3", "STEP = 44"))
         lines = text_of(swept(cls)[1]).splitlines()
     assert "OFFSET = 5" in lines
-    assert "GAIN = 22  # but GAIN was loaded as 1" in lines
+    assert "GAIN = ...  # but GAIN was loaded as 1" in lines
     assert "    STEP = 44  # but STEP was loaded as 3" in lines
     assert "    limit: float = float('inf')" in lines
     assert "hunter2" not in "".join(lines)
