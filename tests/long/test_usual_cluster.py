@@ -99,9 +99,10 @@ class Site:
             ) as shell,
         ):
             while shell.returncode is None:
-                with suppress(psutil.Error):
-                    children = worker.children(recursive=True)
-                    pythons |= {Path(x.exe()) for x in children if "pyspark.daemon" in x.cmdline()}
+                for child in worker.children(recursive=True):
+                    with suppress(psutil.Error):  # it has ended
+                        if "pyspark.daemon" in child.cmdline() and (program := child.exe()):
+                            pythons.add(Path(program))
                 with suppress(subprocess.TimeoutExpired):
                     shell.wait(0.5)
         output = (folder / "output").read_text()
