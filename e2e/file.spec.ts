@@ -1,7 +1,17 @@
 /** Tests opening network, movement and scenario files. */
 import { test } from './fixtures.ts'
-import { conditions, dropFile, expect, newRun, openMesh, openNetworks, setupPanel, until } from './page.ts'
-import { startRun } from './setup.ts'
+import {
+  conditions,
+  dropFile,
+  expect,
+  newRun,
+  openCondition,
+  openMesh,
+  openNetworks,
+  setupPanel,
+  until,
+} from './page.ts'
+import { entry, seePsvr, startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422|413/] })
 
@@ -71,6 +81,73 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
     page,
     () => window.ringcast.nodes().filter((id) => window.ringcast.node(id)?.subscriber).length === 3,
   )
+})
+
+/** Four nodes in a row, 40 m apart. A range of 90 m gives 5 links, and a LoRa radio would link all 6 pairs. */
+const ROW = 'Name,X (m),Y (m)\nGate,0,0\nBarn,40,0\nSilo,80,0\nWell,120,0\n'
+
+test('looking changes no setting, and closing the panel loses none @slow', async ({ page }) => {
+  const panel = setupPanel(page)
+  const facts = page.getByTestId('network-facts')
+  const changed = panel.getByRole('group', { name: 'Sections' }).getByRole('button', { name: /changed/ })
+  const discard = panel.getByRole('button', { name: 'Discard changes' })
+  await page
+    .getByTestId('file')
+    .setInputFiles({ name: 'row.csv', mimeType: 'text/csv', buffer: Buffer.from(ROW) })
+  await panel.getByLabel(/^Radio range/).fill('90')
+  await panel.getByLabel('Subscribers').fill('3')
+
+  await test.step('the preview shows the range of a radio, and the typed range returns', async () => {
+    await openCondition(page, 'Radio')
+    await entry(page, 'LoRa Long Fast').click()
+    await openCondition(page, 'Network')
+    await expect(facts).toContainText('The radio reaches 1.34 km')
+    await openCondition(page, 'Radio')
+    await entry(page, 'Ideal').click()
+    await openCondition(page, 'Network')
+    await expect(facts).toContainText('4 nodes, 5 links')
+  })
+
+  await test.step('the file and the changes outlast Escape, a click beside the panel, and another run', async () => {
+    await openCondition(page, 'Seed')
+    await panel.getByRole('spinbutton').fill('7')
+    await page.keyboard.press('Escape')
+    await openNetworks(page)
+    await expect(facts).toContainText('4 nodes, 5 links')
+    await expect(page.getByTestId('earlier-changes')).toHaveCount(0)
+    await page.mouse.click(5, 400)
+    await expect(panel).toBeHidden()
+    await seePsvr(page)
+    await openNetworks(page)
+    await expect(page.getByTestId('earlier-changes')).toBeVisible()
+    await expect(panel.getByLabel('Subscribers')).toHaveValue('3')
+    const sent = page.waitForRequest(
+      (request) =>
+        request.postData()?.includes('"scenario"') === true && /\/api\/sessions/.test(request.url()),
+    )
+    await startRun(page)
+    expect((await sent).postDataJSON()).toMatchObject({
+      scenario: { seed: 7, topology: { range_m: 90 }, workload: { subscribers: 3 } },
+    })
+  })
+
+  await test.step('a start uses the changes up, and a button discards them', async () => {
+    await openNetworks(page)
+    await expect(entry(page, 'Generate')).toBeVisible()
+    await expect(discard).toHaveCount(0)
+    await dropFile(page, 'path.edges', 'a b\nb c\n')
+    await expect(facts).toContainText('3 nodes, 2 links')
+    await entry(page, 'Generate').click()
+    await page.keyboard.press('Escape')
+    await openNetworks(page)
+    await expect(entry(page, 'Generate')).toHaveAttribute('aria-pressed', 'true')
+    await expect(changed).toHaveCount(1)
+    await discard.click()
+    await expect(changed).toHaveCount(0)
+    await entry(page, 'Open a file').click()
+    await expect(page.getByTestId('file')).toBeAttached()
+    await expect(facts).toHaveCount(0)
+  })
 })
 
 test('a movement file gives nodes that move, and its range can be changed first @slow', async ({ page }) => {

@@ -16,7 +16,7 @@ import {
   until,
 } from './page.ts'
 import { textsOf } from './pictures.ts'
-import { entry, openParameters, selectProtocol, startRun } from './setup.ts'
+import { discardChanges, entry, openParameters, selectProtocol, startRun } from './setup.ts'
 import { sentence, status } from './story.ts'
 
 const NODES = `name,lat,lon
@@ -148,7 +148,7 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
   await test.step('PSVR gets the long periods and the start-up of this radio', async () => {
     await selectProtocol(page, 'PSVR')
     await expect(panel.getByRole('status')).toContainText(/start-up of [\d,]+\ss/)
-    await page.keyboard.press('Escape')
+    await discardChanges(page)
   })
 
   await test.step('a lower hop limit is compared side by side, and the link opens both runs', async () => {

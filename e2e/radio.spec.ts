@@ -19,7 +19,7 @@ import {
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
-import { entry, openParameters, startRun } from './setup.ts'
+import { discardChanges, entry, openParameters, startRun } from './setup.ts'
 import { pause } from './time.ts'
 
 const MOTES = {
@@ -81,7 +81,7 @@ test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that n
   await panel.getByLabel(/^Transmit power/).fill('0')
   await expect(panel.getByTestId('caution')).toContainText(/about \d+ partitions; the largest has \d+ of 100/)
   await expect(panel.getByRole('button', { name: /^Start with more power \(\d+ dBm\)/ })).toBeVisible()
-  await page.keyboard.press('Escape')
+  await discardChanges(page)
 
   await openNetworks(page)
   await expect(entry(page, '17-node mesh')).toContainText('unavailable')

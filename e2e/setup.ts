@@ -79,6 +79,13 @@ export const startButton = (page: Page): Locator =>
 /** Starts what the panel holds, and waits for the run. Returns the session that it replaced. */
 export const startRun = (page: Page): Promise<string> => newRun(page, () => startButton(page).click())
 
+/** Discards the changes in the open panel, and closes it. */
+export async function discardChanges(page: Page): Promise<void> {
+  await setupPanel(page).getByRole('button', { name: 'Discard changes' }).click()
+  await expect(setupPanel(page).getByRole('button', { name: /^Network/ })).toBeVisible()
+  await page.keyboard.press('Escape')
+}
+
 /** Selects a protocol by its title, such as 'PSVR 2', and leaves the panel open. */
 export async function selectProtocol(page: Page, title: string): Promise<Locator> {
   const panel = await openCondition(page, 'Protocol')

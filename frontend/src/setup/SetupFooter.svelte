@@ -1,6 +1,6 @@
 <!--
   Shows the server's verdict on the next run, the option to repeat commands, and the buttons that start the run or a
-  suggested alternative.
+  suggested alternative, or discard the changes.
 -->
 <script lang="ts">
   import { fits } from '../run/commands'
@@ -12,9 +12,10 @@
   import Warning from '../ui/Warning.svelte'
   import { plural } from '../util/format'
   import type { Draft } from './draft.svelte'
+  import { hasEdits, isOfEarlierRun } from './keptDraft.svelte'
   import type { Starter } from './starter.svelte'
 
-  let { draft, starter }: { draft: Draft; starter: Starter } = $props()
+  let { draft, starter, ondiscard }: { draft: Draft; starter: Starter; ondiscard: () => void } = $props()
 
   const { preflight, refusal } = $derived(starter)
   const verdict = $derived(refusal?.verdict ?? preflight.verdict)
@@ -40,6 +41,9 @@
       <p class="mute">Your current run continues.</p>
     {/if}
     <div role="status">
+      {#if hasEdits(draft) && isOfEarlierRun()}
+        <p data-testid="earlier-changes">These changes are left over from an earlier run.</p>
+      {/if}
       {#each verdict?.warning_details ?? [] as { text }, k (k)}<Warning {text} />{/each}
       {#if verdict?.notes.length}<p class="help">{verdict.notes.join(' ')}</p>{/if}
       {#if draft.incomplete && draft.incomplete !== ui.setup}
@@ -71,6 +75,8 @@
     </div>
     {#if refusal}
       <button type="button" class="outline" onclick={() => (starter.refusal = null)}>Do not compare</button>
+    {:else if hasEdits(draft)}
+      <button type="button" class="ghost" onclick={ondiscard}>Discard changes</button>
     {/if}
     {#if verdict?.way_out}
       <button

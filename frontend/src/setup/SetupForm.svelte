@@ -1,14 +1,13 @@
 <!-- Lays out the set-up panel: the sections with their values, the open section, and the footer that starts the run. -->
 <script lang="ts">
-  import { onDestroy, onMount, tick, untrack } from 'svelte'
+  import { onMount, tick, untrack } from 'svelte'
+  import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { SETUP_TITLES } from '../state/setupTitles'
-  import { upload } from '../state/upload.svelte'
   import { submit } from '../util/forms'
-  import { Draft, SECTIONS } from './draft.svelte'
+  import { SECTIONS, type Draft } from './draft.svelte'
   import MobilitySection from './mobility/MobilitySection.svelte'
   import NetworkSection from './network/NetworkSection.svelte'
-  import type { Offers } from './offers'
   import ProtocolSection from './protocol/ProtocolSection.svelte'
   import RadioSection from './radio/RadioSection.svelte'
   import SeedSection from './SeedSection.svelte'
@@ -17,26 +16,23 @@
   import { valuesOfSections } from './summary'
   import TrafficSection from './traffic/TrafficSection.svelte'
 
-  let { offers }: { offers: Offers } = $props()
+  let { draft: given, ondiscard }: { draft: Draft; ondiscard: () => void } = $props()
 
-  const draft = new Draft(untrack(() => offers))
+  const draft = untrack(() => given)
   const starter = new Starter(draft)
   draft.network.watch()
+  draft.network.watchReach(draft.radio)
   draft.protocol.watch()
   draft.mobility.watch()
   const values = $derived(valuesOfSections(draft))
   let sections = $state.raw<HTMLElement>()
 
-  // A file that was dropped on the window shows up here.
-  $effect.pre(() => {
-    if (upload.file) draft.network.source = 'file'
-  })
   $effect.pre(() => {
     const asked = ui.askedTimers
     if (!asked) return
     ui.askedTimers = null
     untrack(() => {
-      if (asked.rival) draft.protocol.adopt(asked.rival.protocol, asked.rival.params)
+      draft.protocol.visit(asked.rival?.protocol ?? run.protocol?.name, asked.rival?.params)
       draft.protocol.timers = asked
     })
     ui.advisedField = `param-${asked.names[0]}`
@@ -44,9 +40,11 @@
   onMount(() => sections?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus())
   $effect(() => {
     const id = ui.advisedField
+    // The draft may have another protocol than the run that the advice is about.
+    if (id?.startsWith('param-'))
+      untrack(() => draft.protocol.timers || draft.protocol.visit(run.protocol?.name))
     if (id) void tick().then(() => reveal(id))
   })
-  onDestroy(() => upload.clear())
 
   /** Unfolds, shows and focuses the input that a warning or the chart of a repair has named. */
   function reveal(id: string): void {
@@ -79,7 +77,7 @@
   {:else if ui.setup === 'traffic'}<TrafficSection {draft} />
   {:else if ui.setup === 'mobility'}<MobilitySection {draft} />
   {:else if ui.setup === 'seed'}<SeedSection {draft} />{/if}
-  <SetupFooter {draft} {starter} />
+  <SetupFooter {draft} {starter} {ondiscard} />
 </form>
 
 <style>

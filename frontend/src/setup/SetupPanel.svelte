@@ -1,18 +1,26 @@
 <!-- Waits for the lists from which a run is set up, and gives the form its size. -->
 <script lang="ts">
+  import { onDestroy } from 'svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { asProblem } from '../wire/api'
-  import { loadOffers } from './offers'
+  import { discardDraft, openDraft, putAside } from './keptDraft.svelte'
   import SetupForm from './SetupForm.svelte'
 
-  const loading = loadOffers()
+  let loading = $state.raw(openDraft())
+  // While a component is destroyed, it still reads the state from before the last change.
+  onDestroy(() => queueMicrotask(putAside))
+
+  function discard(): void {
+    discardDraft()
+    loading = openDraft()
+  }
 </script>
 
 <div>
   {#await loading}
     <p class="mute" role="status">Asking the server…</p>
-  {:then offers}
-    <SetupForm {offers} />
+  {:then draft}
+    {#key draft}<SetupForm {draft} ondiscard={discard} />{/key}
   {:catch error}
     <ErrorMessage problem={asProblem(error)} />
   {/await}

@@ -1,4 +1,4 @@
-/** Limits the load of checks. The server cannot cancel a check, and runs it in the process that all visitors share. */
+/** Limits the load of checks. Each check occupies one of the few workers that all visitors share. */
 import type { Topology } from '../run/scenario'
 
 /** Checking a larger network can take seconds, so it is checked only when the user confirms the choice. */

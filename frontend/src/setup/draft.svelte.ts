@@ -28,9 +28,17 @@ export const SECTIONS = Object.keys(SETUP_TITLES) as Setup[]
 
 class SeedChoice {
   private readonly before = $derived(run.scenario?.seed ?? 1)
-  value = $derived<number | null>(this.before)
+  private typed = $state<number | null>()
   readonly isChanged = $derived(this.value !== this.before)
   readonly lack = $derived(checkNumber(SEED, this.value) === null ? '' : 'Correct the number')
+
+  get value(): number | null {
+    return this.typed === undefined ? this.before : this.typed
+  }
+
+  set value(seed: number | null) {
+    this.typed = seed
+  }
 }
 
 export class Draft {
@@ -45,7 +53,7 @@ export class Draft {
   /** The automatic values of the next run, as far as the server has said. */
   automatic = $state.raw<Automatic>({})
 
-  constructor(readonly offers: Offers) {
+  constructor(public offers: Offers) {
     const base = (): Scenario | null => this.fresh ?? run.scenario
     const below = (path: string) => () => valuesBelow(this.automatic, path)
     const file = () => (this.network.source === 'file' && this.network.scenario ? this.network.file : null)

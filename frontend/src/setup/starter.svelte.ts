@@ -12,6 +12,7 @@ import { sweepPage } from '../state/sweepPage.svelte'
 import { asProblem } from '../wire/api'
 import type { Problem, Protocol } from '../wire/messages.gen'
 import type { Draft } from './draft.svelte'
+import { discardDraft } from './keptDraft.svelte'
 import { Preflight, verdictOn, wayOutOf } from './preflight.svelte'
 import type { Verdict } from './preflight.svelte'
 import { networkPhrase } from './sentence'
@@ -34,6 +35,12 @@ interface Rival {
 }
 
 const comparedWith = ({ title }: Rival): Notice => ({ title: `New run, compared with ${title}`, text: '' })
+
+/** Closes the panel of a draft that has become a run. */
+function finish(): void {
+  ui.setup = null
+  discardDraft()
+}
 
 /** Checks a draft with the server, and starts its run or comparison. Create it while a component initialises. */
 export class Starter {
@@ -123,7 +130,7 @@ export class Starter {
         compare = await this.add({ ...next, main: rival.main }, compare, restarts)
         if (!compare) return
       }
-      ui.setup = null
+      finish()
     } finally {
       this.queue = []
       this.adding = ''
@@ -182,7 +189,7 @@ export class Starter {
   /** Opens the run, and closes the set-up panel if that succeeds. */
   private async begin(scenario: Scenario, notice: Notice | null): Promise<void> {
     await this.open(scenario, notice)
-    if (!this.problem) ui.setup = null
+    if (!this.problem) finish()
   }
 
   /** Opens the run, and stores any error in `problem`. */

@@ -10,6 +10,8 @@ import { ui } from './openPanels.svelte'
 /** Reads networks from files. */
 class Upload {
   file = $state('')
+  /** Counts the files that the user has given. */
+  turn = $state(0)
   /** The state of reading the file, if it is a network file. */
   reading = $state.raw<FileReading | null>(null)
   busy = $state(false)
@@ -37,6 +39,7 @@ class Upload {
   async read(file: File): Promise<void> {
     this.clear()
     this.file = file.name
+    this.turn++
     this.busy = true
     try {
       const scenario = await scenarioIn(file)

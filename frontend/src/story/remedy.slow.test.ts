@@ -14,7 +14,7 @@ import RemedyButton from '../ui/RemedyButton.svelte'
 
 vi.mock('../run/run.svelte', () => ({ run: {} }))
 vi.mock('../run/session.svelte', () => ({ session: { owner: true, compared: [] } }))
-vi.mock('../state/upload.svelte', () => ({ upload: { clear: () => {} } }))
+vi.mock('../state/upload.svelte', () => ({ upload: { file: '' } }))
 vi.mock('../state/open.svelte', () => ({ opening: {} }))
 vi.mock('../state/comparison.svelte', () => ({ comparison: { runs: [] } }))
 vi.mock('../util/media.svelte', () => ({ media: {} }))
@@ -31,7 +31,7 @@ const SECTIONS = { network: 'Networks', protocol: 'Protocols', radio: 'Radios', 
 
 /** Returns the HTML of the set-up panel in a run of this scenario. */
 function panelOf(scenario: Scenario): string {
-  draftAfter(offers, scenario, [])
+  const draft = draftAfter(offers, scenario, [])
   Object.assign(run, {
     events: [],
     automatic: {},
@@ -39,7 +39,7 @@ function panelOf(scenario: Scenario): string {
     direct_links: null,
     world: { ...run.world, names: [], x: [], y: [], from: [], to: [] },
   })
-  return render(SetupForm, { props: { offers } }).body
+  return render(SetupForm, { props: { draft, ondiscard: () => {} } }).body
 }
 
 it('has a case for every kind of warning', () => {

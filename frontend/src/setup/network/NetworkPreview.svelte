@@ -3,11 +3,8 @@
   import { movesUntil } from '../../run/mobility'
   import { TRAFFIC_S } from '../../run/scenario'
   import NumberField from '../../ui/NumberField.svelte'
-  import { debounce } from '../../util/debounce'
   import { count, plural } from '../../util/format'
-  import { RADIO_RANGE } from '../../util/numberRange'
   import { quantityText } from '../../util/units'
-  import { api } from '../../wire/api'
   import { TITLES } from '../../wire/titles.gen'
   import type { Draft } from '../draft.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
@@ -21,10 +18,13 @@
   const { nodes, diameter, is_diameter_exact } = $derived(network.facts)
 
   const { hasOwnRange, usesOwnPowers, usesSignals, values } = $derived(draft.radio)
+  const reach = $derived(file.reach())
   const followsRadio = $derived(file.offered !== null && (hasOwnRange || usesOwnPowers))
   /** Shadowing is drawn when the run starts, so the preview cannot know the links. */
   const knowsLinks = $derived(
-    usesOwnPowers ? usesSignals : !hasOwnRange || (file.hasOtherRange && !values['shadowing_db']),
+    usesOwnPowers
+      ? usesSignals
+      : !hasOwnRange || (reach !== null && file.hasOtherRange && !values['shadowing_db']),
   )
   /** The server's note on the range that it suggests does not apply to such a radio. */
   const notes = $derived(network.file_notes.filter(({ kind }) => !followsRadio || kind !== 'offered-range'))
@@ -34,15 +34,6 @@
         ? ''
         : `, ${is_diameter_exact ? '' : 'at least '}${plural(diameter, 'hop')} across`),
   )
-  $effect(() => {
-    const [shown, asked] = [file, draft.radio.radio]
-    if (!followsRadio || usesOwnPowers || draft.radio.lack) return
-    return debounce(async (signal) => {
-      const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
-      if (answer?.range_m && !signal.aborted)
-        shown.range = Math.min(RADIO_RANGE.hi, Math.ceil(answer.range_m))
-    })
-  })
 </script>
 
 <NetworkThumbnail network={{ ...network.drawing, links: knowsLinks ? links : [], parent: null, roots: [] }} />
@@ -55,8 +46,8 @@
         ? ''
         : 'Each node keeps its power and antenna.'}
     {#if usesSignals && parts.length > 1}The file has {count(parts.length)} partitions.{/if}
-  {:else if followsRadio && file.range}
-    The radio reaches {quantityText(file.range, 'm')} without shadowing.
+  {:else if followsRadio && reach}
+    The radio reaches {quantityText(reach, 'm')} without shadowing.
     {#if parts.length > 1}That leaves {count(parts.length)} partitions; raise the antennas, or the power under Radio.{/if}
   {:else if parts.length > 1 && knowsLinks}It has {count(parts.length)} partitions; each builds its own tree and
     ring.{/if}
@@ -80,7 +71,7 @@
   </p>
 {/if}
 <div class="fields">
-  {#if file.offered !== null && !followsRadio}
+  {#if file.offered !== null && (!followsRadio || file.rangeError)}
     <NumberField label="Radio range" unit="m" {...file.rangeLimits} bind:value={file.range} />
   {/if}
   <!-- What the user has chosen under Traffic or Radio takes precedence over the proposals for this file. -->

@@ -36,6 +36,8 @@ export class FileNetwork {
     readonly network: UploadedNetwork,
     private readonly file: string,
     private readonly protocols: readonly Protocol[],
+    /** The range of a radio that makes its own links. It decides the preview, and never enters the network. */
+    readonly reach: () => number | null,
   ) {
     const topology = (this.topology = network.topology as unknown as Written)
     this.range = this.offered = topology.range_m ?? null
@@ -54,14 +56,23 @@ export class FileNetwork {
       : undefined
   })
 
-  /** Whether the preview recomputes the links, because the user has changed the range of a small enough network. */
+  private get shownRange(): number | null {
+    return this.reach() ?? this.range
+  }
+
+  /** Whether the preview recomputes the links, because the user or the radio changes the range of a small enough network. */
   get hasOtherRange(): boolean {
-    return this.range !== this.offered && this.range !== null && this.network.facts.nodes <= MOST_NODES
+    return (
+      this.shownRange !== this.offered && this.shownRange !== null && this.network.facts.nodes <= MOST_NODES
+    )
   }
 
   readonly links = $derived.by(() => {
-    if (!this.hasOtherRange || this.range === null) return this.network.drawing.links
-    return linksWithin({ ...this.network.drawing, z: this.topology.nodes.map(({ z }) => z ?? 0) }, this.range)
+    if (!this.hasOtherRange || this.shownRange === null) return this.network.drawing.links
+    return linksWithin(
+      { ...this.network.drawing, z: this.topology.nodes.map(({ z }) => z ?? 0) },
+      this.shownRange,
+    )
   })
   readonly parts = $derived.by(() => partsOf(this.network.facts.nodes, this.links))
   readonly largest = $derived(this.parts[0] ?? [])
@@ -79,9 +90,13 @@ export class FileNetwork {
     return { lo: Math.min(lo, this.offered ?? lo), hi: Math.max(hi, this.offered ?? hi) }
   }
 
+  get rangeError(): string | null {
+    return this.offered === null ? null : checkNumber(this.rangeLimits, this.range)
+  }
+
   private get isValid(): boolean {
     return [
-      this.offered === null ? null : checkNumber(this.rangeLimits, this.range),
+      this.rangeError,
       checkNumber(TRACE_START, this.start),
       checkNumber(TRACE_SPEED, this.speed),
       checkNumber(this.countRange(this.publishers), this.subscribers),

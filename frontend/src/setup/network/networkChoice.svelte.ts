@@ -4,18 +4,25 @@ import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import { onNewNetwork } from '../../state/nextScenario'
 import { upload } from '../../state/upload.svelte'
+import { debounce } from '../../util/debounce'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
 import { api, type StaticNetwork } from '../../wire/api'
 import type { CatalogueEntry } from '../../wire/messages.gen'
 import { allValid } from '../../wire/schema'
 import { nodesOf } from '../checkLoad'
 import type { Offers } from '../offers'
+import type { RadioChoice } from '../radio/radioChoice.svelte'
 import { FileNetwork } from './fileNetwork.svelte'
 import { topologyOf } from './generators'
 import type { Generator } from './generators'
 
+type Source = 'present' | 'builtin' | 'generate' | 'file'
+
 export class NetworkChoice {
-  source = $state<'present' | 'builtin' | 'generate' | 'file'>('present')
+  /** The user's choice, and the `turn` of the upload at that time. */
+  private selected = $state.raw<{ source: Source; turn?: number }>({ source: 'present' })
+  /** How far the chosen radio reaches, m; null: it uses the links of the network, or the server has not answered. */
+  private reach = $state<number | null>(null)
   private picked = $state.raw<CatalogueEntry>()
   generator = $state.raw<Generator>()
   /** The nodes and links of a newly chosen built-in network, which its catalogue entry lacks; null: not loaded. */
@@ -28,6 +35,15 @@ export class NetworkChoice {
     readonly automatic: () => Record<string, unknown>,
   ) {
     this.generate(offers.generators[0])
+  }
+
+  /** A file that has arrived since the user's choice, such as a file dropped on the window, takes its place. */
+  get source(): Source {
+    return upload.file && upload.turn !== this.selected.turn ? 'file' : this.selected.source
+  }
+
+  set source(source: Source) {
+    this.selected = { source, turn: upload.turn }
   }
 
   /** The network of the present run, if that is built in. */
@@ -46,7 +62,8 @@ export class NetworkChoice {
   /** Of a built-in network whose links follow from a range. */
   range = $derived(this.firstRange)
   readonly file = $derived.by(
-    () => upload.network && new FileNetwork(upload.network, upload.file, this.offers.protocols),
+    () =>
+      upload.network && new FileNetwork(upload.network, upload.file, this.offers.protocols, () => this.reach),
   )
 
   /** The fields of the chosen generator. */
@@ -106,6 +123,20 @@ export class NetworkChoice {
         (picture) => entry === this.entry && (this.picture = picture),
         () => undefined, // the network can be chosen without its picture
       )
+    })
+  }
+
+  /** Keeps the reach of a radio that makes its own links up to date. Call it while a component initialises. */
+  watchReach(radio: RadioChoice): void {
+    $effect(() => {
+      const hasRange = this.source === 'file' && (this.file?.offered ?? null) !== null
+      if (!hasRange || !radio.hasOwnRange || radio.usesOwnPowers) return void (this.reach = null)
+      if (radio.lack) return
+      const asked = radio.radio
+      return debounce(async (signal) => {
+        const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
+        if (answer?.range_m && !signal.aborted) this.reach = Math.ceil(answer.range_m)
+      })
     })
   }
 

@@ -21,6 +21,8 @@ export class ProtocolChoice {
   private picked = $state.raw<Protocol | null>(null)
   /** By the name of the protocol, so that a look at another protocol loses nothing. undefined: left to the engine. */
   private edits = $state.raw<Record<string, Params>>({})
+  /** The user's own choice, while the form shows the protocol of a run and nothing is edited. */
+  private beforeVisit: [Protocol | null, Record<string, Params>] | null = null
   /** What the server says about the parameters: warnings, or an error. */
   cautions = $state.raw<Caution[]>([])
   clash = $state.raw<Problem | null>(null)
@@ -102,14 +104,23 @@ export class ProtocolChoice {
   choose(protocol: Protocol): void {
     if (protocol.name !== this.chosen.name) [this.cautions, this.clash, this.timers] = [[], null, null]
     this.picked = protocol
+    this.beforeVisit = null
   }
 
-  /** Chooses the protocol of a compared run, with the parameters of that run. */
-  adopt(name: string, params: Params): void {
+  /** Shows the protocol of a run, with the parameters of a compared run. It stays chosen only if the user edits it. */
+  visit(name: string | undefined, params?: Params): void {
     const protocol = this.protocols.find((offered) => offered.name === name)
     if (!protocol) return
+    const own = this.beforeVisit ?? [this.picked, this.edits]
     this.choose(protocol)
-    this.edit(Object.fromEntries(protocol.params.map((p) => [p.name, params[p.name]])))
+    if (params) this.edit(Object.fromEntries(protocol.params.map((p) => [p.name, params[p.name]])))
+    this.beforeVisit = own
+  }
+
+  /** Returns to the user's own choice, unless the visited protocol was edited. */
+  endVisit(): void {
+    if (this.beforeVisit) [this.picked, this.edits] = this.beforeVisit
+    this.beforeVisit = this.timers = null
   }
 
   /** Writes a parameter, or leaves it to the engine if `value` is undefined. */
@@ -131,6 +142,7 @@ export class ProtocolChoice {
 
   private edit(values: Params): void {
     this.edits = { ...this.edits, [this.chosen.name]: { ...this.edited, ...values } }
+    this.beforeVisit = null
   }
 
   /** The parameters of a protocol before the user edits any. */
