@@ -254,6 +254,9 @@ test('a run is exported as SVG, PNG, a video and a citation that reproduces its 
   await openMesh(page)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByLabel('Question about this moment').fill('Where is the <root>?')
+  // The typed question outlasts the panel.
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Share' }).click()
   await page.getByRole('button', { name: 'Picture' }).click()
   const saved = async (button: string): Promise<Buffer> => {
     const download = page.waitForEvent('download', { timeout: 60_000 })

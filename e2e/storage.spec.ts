@@ -62,7 +62,10 @@ test('without storage, a student votes, makes a copy and goes back to watching @
   student.on('pageerror', (error) => errors.push(error))
   await page.keyboard.press('a')
   await page.getByRole('dialog', { name: 'Ask the audience' }).getByRole('textbox').fill('Which link?')
-  await page.keyboard.press('Enter')
+  // The typed question outlasts the form.
+  await page.getByRole('dialog', { name: 'Ask the audience' }).getByRole('button', { name: 'Close' }).click()
+  await page.keyboard.press('a')
+  await page.getByRole('dialog', { name: 'Ask the audience' }).getByRole('textbox').press('Enter')
   const poll = student.getByRole('region', { name: 'Question for the audience' })
   await expect(poll).toContainText('Which link?')
   await clickNode(student, 'G')

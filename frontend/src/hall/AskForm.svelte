@@ -2,6 +2,17 @@
   Lets the presenter ask the audience the question of the lesson's step, or another question. Each kind of answer has a
   default question.
 -->
+<script lang="ts" module>
+  interface Typed {
+    about: Ask['about']
+    questions: Partial<Record<Ask['about'], string>>
+    lines: string
+  }
+  const blank = (): Typed => ({ about: 'link', questions: {}, lines: 'Yes\nNo' })
+  /** What the presenter has entered stays when the form closes, until it has been asked. */
+  let typed = $state(blank())
+</script>
+
 <script lang="ts">
   import Inline from '../ui/Inline.svelte'
   import { current } from '../lessons/lesson.svelte.js'
@@ -17,15 +28,15 @@
     ['node', 'A node'],
     ['option', 'A choice'],
   ]
-  const questions = $state({
+  const defaults = $derived({
     link: run.hunting ? 'Which link has the fault?' : 'Which link would you cut?',
     node: run.hunting ? 'Which node has the fault?' : 'Which node would you switch off?',
     option: 'Will the next publication reach everybody?',
   })
-  let about = $state<Ask['about']>('link')
-  let lines = $state('Yes\nNo')
+  const { about, lines } = $derived(typed)
+  const text = $derived(typed.questions[about] ?? defaults[about])
 
-  const question = $derived(questions[about].trim())
+  const question = $derived(text.trim())
   const options = $derived(
     about === 'option' ? [...new Set(lines.split('\n').map((line) => line.trim()))].filter(Boolean) : [],
   )
@@ -33,9 +44,12 @@
     question && (about !== 'option' || (options.length >= 2 && options.length <= MOST_OPTIONS)),
   )
 
+  let isSent = false
+
   function ask(e: SubmitEvent): void {
     e.preventDefault()
     session.pause()
+    isSent = true
     run.send({ type: 'ask', question, about, options })
   }
 
@@ -49,7 +63,9 @@
   // The form stays until the server has accepted the question.
   const before = session.poll?.id
   $effect(() => {
-    if (session.poll && session.poll.id !== before) ui.asking = false
+    if (!session.poll || session.poll.id === before) return
+    ui.asking = false
+    if (isSent) typed = blank()
   })
 </script>
 
@@ -73,18 +89,24 @@
   <form class="stack" onsubmit={ask}>
     <div class="seg" role="group" aria-label="Kind of answer">
       {#each KINDS as [kind, title] (kind)}
-        <button type="button" aria-pressed={about === kind} onclick={() => (about = kind)}>{title}</button>
+        <button type="button" aria-pressed={about === kind} onclick={() => (typed.about = kind)}>
+          {title}
+        </button>
       {/each}
     </div>
     <label class="field">
-      <span class="label">Question</span><input class="input" maxlength="200" bind:value={questions[about]} />
+      <span class="label">Question</span><input
+        class="input"
+        maxlength="200"
+        bind:value={() => text, (to) => (typed.questions[about] = to)}
+      />
     </label>
     {#if about === 'option'}
       <label class="field">
         <span class="label">2 to {MOST_OPTIONS} choices, one per line</span><textarea
           class="input"
           rows="3"
-          bind:value={lines}></textarea>
+          bind:value={typed.lines}></textarea>
       </label>
     {/if}
     <button class={lesson?.question ? 'outline' : 'solid'} disabled={!ready || !run.live}>Ask</button>

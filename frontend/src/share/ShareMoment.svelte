@@ -1,4 +1,9 @@
 <!-- Offers a link to the moment shown, and below it the other ways to share a run, one at a time. -->
+<script lang="ts" module>
+  /** The typed question stays when the panel closes, for as long as its run is shown. */
+  let kept = { run: '', question: '' }
+</script>
+
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte'
   import EmbedCode from './EmbedCode.svelte'
@@ -9,6 +14,7 @@
   import { run } from '../run/run.svelte'
   import { publicPath } from '../util/rootPath'
   import { expectAudience } from '../state/audience.svelte'
+  import { opening } from '../state/open.svelte'
   import { sharedView } from '../state/shownView.svelte'
   import { LONG_LINK, watchPath } from '../state/url'
   import { withView } from '../state/view'
@@ -34,7 +40,7 @@
   let whole = $state.raw<SharedLink | null>(null)
   let moment = $state.raw<SharedLink | null>(null)
   let short = $state.raw<ShortLink | null>(null)
-  let question = $state('')
+  let question = $state(kept.run === opening.key ? kept.question : '')
   /** The question in the link. */
   let asked = $state('')
   const attempt = new Attempt()
@@ -72,6 +78,7 @@
 
   /** Updates the link once the user pauses in typing the question. */
   function typed(): void {
+    kept = { run: opening.key, question }
     clearTimeout(typing)
     typing = setTimeout(() => void attempt.run(ask), TYPING_MS)
   }

@@ -71,6 +71,8 @@
   /** Closes the panel. With `back`, the focus returns to the button. */
   export function close(back: boolean): void {
     if (!open) return
+    // A field reports its typed text only when it loses the focus, and not when it is removed.
+    panel?.querySelector<HTMLElement>(':focus')?.blur()
     open = false
     if (back) trigger?.focus()
   }
