@@ -5,7 +5,6 @@ import type { Job, Problem } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { asSweep } from './document'
 import { draft } from './draft.svelte'
-import { goalFragment } from './goal/goalUrl'
 
 export class Launcher {
   /** The name of the card whose sweep is starting. */
@@ -45,12 +44,9 @@ export class Launcher {
     this.starting = ''
   }
 
-  /** Starts a prepared sweep. The server may already have it with another visitor's goal, so the address has the goal. */
+  /** Starts a prepared sweep. */
   startExample(name: string): Promise<void> {
-    return this.start(name, async () => {
-      const document = asSweep(await api.example(name))
-      return { ...(await sweepsApi.start(document)), chart: document.goal ? goalFragment(document.goal) : '' }
-    })
+    return this.start(name, async () => sweepsApi.start(asSweep(await api.example(name))))
   }
 
   /** Opens a prepared sweep in the form. */

@@ -69,11 +69,9 @@ export class Rerun {
     const { document, draft, view, firstView, wanted } = result
     if (!document) return
     const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
-    // The server may have the new sweep already, with another goal.
-    const shown = view && { ...view, goal: view.goal ?? document.goal }
     const chart = new URLSearchParams(
-      isSameChart && shown && firstView
-        ? formatView(shown, firstView, result.dims, null, result.paper?.chart)
+      isSameChart && view && firstView
+        ? formatView(view, firstView, result.dims, null, result.paper?.chart)
         : ownGoal
           ? goalFragment(ownGoal)
           : draft.fragment,

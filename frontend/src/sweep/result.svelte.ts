@@ -258,8 +258,9 @@ export class Result {
     this.socket = new ProgressSocket(this.id, {
       job: (job) => {
         this.offline = false
-        // Without cookies a socket cannot tell who asks.
-        this.receive({ ...job, yours: this.job?.yours ?? job.yours })
+        // Without cookies a socket cannot tell who asks, nor that this owner has cancelled a sweep that others still want.
+        const { yours, has_own_goal } = this.job ?? job
+        if (!this.ended || hasEnded(job)) this.receive({ ...job, yours, has_own_goal })
       },
       waiting: ({ reason, isOutage }) => {
         if (this.ended) return this.socket?.close()
@@ -315,9 +316,11 @@ export class Result {
       note = '',
     } = parseView(sweepPage.chart, first, this.dims, this.metrics, this.paper?.chart, this.document?.method)
     this.addressNote = note
-    this.view = view
+    // Readers of the address would get another owner's goal, so the address must name this owner's goal.
+    const goal = this.job?.has_own_goal && !view.goal && this.document?.goal
+    this.view = goal ? { ...view, goal: { ...goal, bounds: goal.bounds ?? [] } } : view
     if (run !== null) void this.select(run)
-    else if (this.paper && !sweepPage.chart) this.updateUrl()
+    else if (goal || (this.paper && !sweepPage.chart)) this.updateUrl()
   }
 
   private async fetchDots(): Promise<void> {

@@ -21,7 +21,7 @@ const GOAL = {
 }
 
 /** Opens a finished sweep on a server whose sockets cannot be opened. */
-async function opened(sockets = vi.fn<() => void>()): Promise<Result> {
+async function opened(sockets = vi.fn<() => void>(), ownGoal?: object): Promise<Result> {
   vi.useFakeTimers()
   const events = { addEventListener() {}, removeEventListener() {} }
   const globals = { ...events, document: events, location: new URL('http://localhost/sweep/a') }
@@ -30,11 +30,11 @@ async function opened(sockets = vi.fn<() => void>()): Promise<Result> {
     sockets()
     throw new Error('refused')
   })
-  const job = { id: 'a', state: 'done', runs: 20, done: 0, summary_version: 1 }
+  const job = { id: 'a', state: 'done', runs: 20, done: 0, summary_version: 1, has_own_goal: !!ownGoal }
   for (const name of ['job', 'start'] as const) vi.spyOn(sweepsApi, name).mockResolvedValue(job as never)
   for (const name of ['serverProtocols', 'networks'] as const) vi.spyOn(api, name).mockResolvedValue([])
   vi.spyOn(api, 'schema').mockResolvedValue({})
-  vi.spyOn(sweepsApi, 'document').mockResolvedValue(DOCUMENT)
+  vi.spyOn(sweepsApi, 'document').mockResolvedValue({ ...DOCUMENT, goal: ownGoal })
   vi.spyOn(sweepsApi, 'summary').mockResolvedValue({ points: [] } as never)
   const result = new Result('a')
   await vi.advanceTimersByTimeAsync(60_000)
@@ -55,6 +55,11 @@ it('the visitor’s goal gets the seeds that it needs, and survives a further ax
   result.draft.axes = [...result.draft.axes, { path: 'topology.n', values: [3, 4] }]
   await result.rerun.addSeeds()
   expect(parseGoal(new URLSearchParams(sweepPage.chart))).toEqual(GOAL)
+})
+
+it('the address names an owner’s goal that its readers would not get', async () => {
+  const { address } = await opened(undefined, GOAL)
+  expect(parseGoal(new URLSearchParams(address.split('#')[1]))).toEqual(GOAL)
 })
 
 it('a further value counts only the runs that the server does not keep', async () => {

@@ -15,7 +15,8 @@ from backend.jobs import scheduler, worker_process
 from tests.backend.jobs.test_sweeps import SCRIPT, go, played, sweep, until
 from tests.backend.support import serving, settings_for
 
-CLASS = "0.0.0.0"
+CLASS = "192.0.2.200"
+"""A server that behaves as if other machines could reach it. It still listens on loopback."""
 FEWEST = {"minimise": "all_transmissions", "bounds": [], "choose": ["radio.loss"]}
 MOST = {"maximise": "all_transmissions", "bounds": [], "choose": ["radio.loss"]}
 
@@ -155,7 +156,7 @@ def test_a_class_that_starts_a_sweep_while_its_owner_deletes_it_keeps_the_sweep(
     [
         ("127.0.0.1", {}, {}, True, True),
         (CLASS, {}, {}, False, True),
-        (CLASS, {}, {"host": "192.0.2.200"}, False, False),
+        (CLASS, {}, {"host": CLASS}, False, False),
         ("127.0.0.1", {}, {"x-forwarded-for": "127.0.0.1"}, False, False),
         ("127.0.0.1", {"proxies": "none"}, {"forwarded": "for=192.0.2.1"}, False, False),
         ("127.0.0.1", {"hosts": "cs.example.edu"}, {}, False, False),

@@ -75,8 +75,8 @@
     {#if job.state !== 'done' && !job.outdated}
       {#if !job.yours}
         <span>
-          Only the browser that started this sweep can {active ? 'cancel' : 'resume'} it. “All settings” makes your
-          own copy.
+          Only those who started this sweep can {active ? 'cancel' : 'resume'} it. “All settings” makes your own
+          copy.
         </span>
       {:else if active}<button class="outline" onclick={() => void result.cancel()}>Cancel</button>
       {:else}<button class="solid" onclick={() => void result.resume()}>Resume</button>{/if}
