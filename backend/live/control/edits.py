@@ -130,6 +130,8 @@ async def _go_to(
     `change` updates `Branches`. After the replay, `done` gets the number of events that the old and new scenarios share.
     """
     session.playback.check(Trigger.SWITCH)
+    session.main.current_branch()  # `branch` may be the current branch, which must have its latest commands
+    session.main.branches.others_beside(branch)  # a refusal must come before anything changes
     run = await session.load.build(lambda: session.snapshots.run_towards(branch.scenario, branch.t))
     # If a moment of the past is shown, return to the present before leaving the branch.
     session.look_up()

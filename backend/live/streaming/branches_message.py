@@ -35,11 +35,11 @@ def branches_message(branches: Branches, run: Run) -> timeline.Branches:
                 name=branch.name,
                 leaves=branch.leaves_at(current),
                 t=branch.t,
-                only_there=difference(branch, branch.common(current)),
-                only_here=difference(current, branch.common(current)),
+                only_there=difference(branch, common),
+                only_here=difference(current, common),
                 expected=branch.expected,
                 reached=branch.reached,
             )
-            for branch in branches.others
+            for branch, common in ((other, other.common(current)) for other in branches.others)
         ],
     )

@@ -4,16 +4,15 @@ Theory of operation. A run is determined by its scenario, so a scenario and a ti
 `Branch`. The session simulates the current branch. Undo, redo, "continue from here" and switching all do the same: they
 leave the current branch for another branch. The branch that was left is kept, unless it ends at a moment of another
 branch's past, from which it can be recreated. So nothing that was simulated is lost until somebody deletes it.
-
-Commands are given in the order of time, and branches share the event objects of their common prefix. So two scenarios
-agree in their first `n` events if their `n`-th event is the same object.
+A change that would exceed the limits below is refused, so that the owner chooses what to delete.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import count
+from itertools import compress, count
+from operator import is_not
 
 from backend.live.timeline.history import Curves
 from backend.live.wire.log_lines import Line
@@ -22,20 +21,20 @@ from engine.core.errors import ScenarioError
 from engine.scenario.scenario import Settled
 
 MAX_BRANCHES = 40
+"""The most branches besides the current branch."""
+MAX_UNSHARED = 50_000
+"""The most commands, summed over all branches, that the current branch does not share. Each save writes them all."""
 MAX_UNDO = 100
 """How often undo can leave a branch for the one before, and how many branches redo can lead to."""
 
 
 def common_events(a: Sequence[Command], b: Sequence[Command]) -> int:
-    """Return the length of the common prefix of two event lists of one session, found by binary search.
-
-    Branches share the event objects of their common prefix, so one identical object implies that all earlier ones match.
-    """
-    low, high = 0, min(len(a), len(b))
-    while low < high:
-        middle = (low + high + 1) // 2
-        low, high = (middle, high) if a[middle - 1] is b[middle - 1] else (low, middle - 1)
-    return low
+    """Return the length of the common prefix of two event lists."""
+    # Branches share most event objects, which need no comparison. Unlike `==`, JSON tells 1 from 1.0 and from true.
+    for k in compress(count(), map(is_not, a, b)):
+        if a[k].model_dump_json() != b[k].model_dump_json():
+            return k
+    return min(len(a), len(b))
 
 
 @dataclass(eq=False)
@@ -97,6 +96,17 @@ class Branch:
         )
 
 
+def with_ancestors(branches: Iterable[Branch]) -> Iterator[Branch]:
+    """Yield each of these branches, followed by the branches that undo leads to from it, without repetitions."""
+    seen: set[Branch] = set()
+    for start in branches:
+        branch: Branch | None = start
+        while branch is not None and branch not in seen:
+            seen.add(branch)
+            yield branch
+            branch = branch.before
+
+
 class Branches:
     """A session's `current` branch, its `others`, and the stack `undone` of the branches that redo leads to."""
 
@@ -118,8 +128,9 @@ class Branches:
 
     def undo(self, to: Branch) -> None:
         """Change to the branch that `Branch.without_latest` returned, and remember the current branch for redo."""
-        self.undone = [*self.undone[1 - MAX_UNDO :], self.current]
+        undone = [*self.undone[1 - MAX_UNDO :], self.current]
         self._leave_for(to)
+        self.undone = undone
 
     def redoable(self) -> Branch:
         """Return the branch that redo leads to. Raises ScenarioError if there is nothing to redo."""
@@ -130,7 +141,8 @@ class Branches:
 
     def redo(self) -> None:
         """Change to the branch that was undone last."""
-        self._leave_for(self.undone.pop())
+        self._leave_for(self.redoable())
+        self.undone.pop()
 
     def fork(self, scenario: Settled, t: float) -> None:
         """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO."""
@@ -147,25 +159,35 @@ class Branches:
 
     def switch(self, to: Branch) -> None:
         """Change to another branch, and clear the redo stack."""
-        self.undone.clear()
         self._leave_for(to)
+        self.undone.clear()
 
     def _leave_for(self, to: Branch) -> None:
-        """Make `to` the current branch, and keep the previous branch unless it is unnamed and another branch contains it.
-
-        Beyond MAX_BRANCHES, the oldest unnamed branch is dropped, or the oldest branch if all have names.
-        """
-        previous, self.current = self.current, to
+        """Make `to` the current branch. Raises ScenarioError like `others_beside`, and then changes nothing."""
+        self.others, self.current = self.others_beside(to), to
         # The id 0 means that the branch has not been given an id yet.
         to.id = to.id or next(self.ids)
+
+    def others_beside(self, to: Branch) -> list[Branch]:
+        """Return the other branches after a change to `to`. Raises ScenarioError if the session cannot keep them all.
+
+        The current branch joins them, unless it is unnamed and another branch contains it.
+        """
+        previous = self.current
         others = [branch for branch in self.others if branch is not to]
         # `a.passes(b)` means that b is a prefix of a, so that b can be recreated from a and need not be kept.
-        if previous.name or not any(branch.passes(previous) for branch in (to, *others)):
+        if previous is not to and (previous.name or not any(b.passes(previous) for b in (to, *others))):
             others = [branch for branch in others if branch.name or not previous.passes(branch)]
             others.append(previous)
-        self.others = others
+        remedy = "delete a branch in the timeline, and try again"
         if len(others) > MAX_BRANCHES:
-            self._forget(next((branch for branch in others if not branch.name), others[0]))
+            allowed = f"at most {MAX_BRANCHES} other branches; {remedy}"
+            raise ScenarioError("branches", len(others), allowed, "no room for another branch")
+        kept = with_ancestors([to, *others, *self.undone])
+        if (unshared := sum(len(b.scenario.events) - b.common(to) for b in kept)) > MAX_UNSHARED:
+            allowed = f"at most {MAX_UNSHARED:,} commands on other branches; {remedy}"
+            raise ScenarioError("branches", unshared, allowed, "no room for the commands of all branches")
+        return others
 
     # --- by their ids
 
@@ -183,11 +205,8 @@ class Branches:
         if branch is self.current:
             raise ScenarioError("branch", branch.id, "another branch", "the run is currently on this branch")
         self.undone = [other for other in self.undone if other is not branch]
-        self._forget(branch)
-
-    def _forget(self, branch: Branch) -> None:
-        """Remove a branch from `others`, and link the branches that forked from it to its predecessor."""
         self.others.remove(branch)
-        for other in (self.current, *self.others, *self.undone):
+        # The branches that forked from it now return to its predecessor.
+        for other in list(with_ancestors([self.current, *self.others, *self.undone])):
             if other.before is branch:
-                other.before, other.own = branch.before, branch.own
+                other.before, other.own = branch.before, min(other.own, branch.own)

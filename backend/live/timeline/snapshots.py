@@ -14,12 +14,13 @@ arrays.
 
 import zlib
 from bisect import insort
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from math import inf, nextafter
 
 from backend.live.playback.clock import cpu_time
+from backend.live.timeline.branches import common_events
 from engine.commands.command import Command
 from engine.core.errors import OutsideSubset, PluginError, ProtocolBug
 from engine.run.run import Run
@@ -46,12 +47,12 @@ LONG_EVENTS, SPEED_UP = 200_000, 20.0
 
 @dataclass(frozen=True, eq=False)
 class Snapshot:
-    """A run's state at time t, after `events` engine events and `given` commands, of which `latest` is the last."""
+    """A run's state at time t, after `events` engine events and the first `given` of the scenario's `commands`."""
 
     t: float
     events: int
     given: int
-    latest: Command | None
+    commands: Sequence[Command]
     data: bytes
 
     def leads_to(self, scenario: Scenario, t: float) -> bool:
@@ -59,15 +60,10 @@ class Snapshot:
 
         The scenario must begin with the snapshot's commands, and have no further command before the snapshot's time.
         """
-        events, command_count = scenario.events, self.given
-        # Scenarios share the event objects of their common prefix, so comparing the last command compares them all.
-        if (
-            self.t > t
-            or len(events) < command_count
-            or (command_count and events[command_count - 1] is not self.latest)
-        ):
+        events, given = scenario.events, self.given
+        if self.t > t or (len(events) > given and events[given].t < self.t):
             return False
-        return len(events) == command_count or events[command_count].t >= self.t
+        return common_events(self.commands, events) >= given
 
 
 class Snapshots:
@@ -111,12 +107,11 @@ class Snapshots:
             return None
         cpu_start = cpu_time()
         command_count = commands_given(run, self.planned)
-        last_command = run.scenario.events[command_count - 1] if command_count else None
         _ = run.digest  # hashes the messages that wait for it, which would be a third of the snapshot
         new_snapshot = None
         with suppress(ProtocolBug, PluginError):  # a node's object may hold anything, and any amount of it
             if len(data := zlib.compress(run.kept(), 1)) <= self.most_bytes:
-                new_snapshot = Snapshot(run.now, run.events, command_count, last_command, data)
+                new_snapshot = Snapshot(run.now, run.events, command_count, run.scenario.events, data)
                 insort(self.all, new_snapshot, key=lambda snapshot: snapshot.t)
                 self._thin_out(node_count)
         self._cost_s = cpu_time() - cpu_start

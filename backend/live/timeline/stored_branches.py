@@ -2,18 +2,13 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import count
 from typing import Any
 
-from backend.live.timeline.branches import Branch, Branches
+from backend.live.timeline.branches import Branch, Branches, with_ancestors
 from engine.documents.written import written
 from engine.scenario.scenario import Settled, load_event
-
-MAX_EVENTS = 5_000
-"""The most events that are stored for all branches together. Further branches are dropped, so that saving stays fast."""
 
 
 @dataclass
@@ -47,35 +42,32 @@ class StoredBranches:
 
 
 def store(branches: Branches) -> StoredBranches:
-    """Convert the branches to plain data. Each branch stores only the events that it does not share with the current one.
-
-    Once these events exceed MAX_EVENTS in total, the remaining branches are left out.
-    """
-    current, event_budget = branches.current, MAX_EVENTS
-    stored_by_id: dict[int, StoredBranch] = {}
-    for branch in _reachable(branches):
-        shared_count = branch.common(current)
-        events = branch.scenario.events[shared_count:]
-        event_budget -= len(events)
-        if event_budget >= 0:
-            params, common_params = branch.scenario.protocol.params, current.scenario.protocol.params
-            stored_by_id[branch.id] = StoredBranch(
-                id=branch.id,
-                name=branch.name,
-                common=shared_count,
-                events=[event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in events],
-                t=branch.t,
-                own=branch.own,
-                before=None if branch.before is None else branch.before.id,
-                expected=branch.expected,
-                reached=branch.reached,
-                duration_s=written(branch.scenario, "duration_s"),
-                params={name: x for name, x in params.items() if x != common_params.get(name)},
-            )
+    """Convert the branches to plain data. Each stores only the events that it does not share with the current branch."""
+    current = branches.current
+    reachable = with_ancestors([current, *reversed(branches.undone), *reversed(branches.others)])
     return StoredBranches(
-        all=list(stored_by_id.values()),
-        others=[branch.id for branch in branches.others if branch.id in stored_by_id],
-        undone=[branch.id for branch in branches.undone if branch.id in stored_by_id],
+        all=[_stored(branch, current) for branch in reachable],
+        others=[branch.id for branch in branches.others],
+        undone=[branch.id for branch in branches.undone],
+    )
+
+
+def _stored(branch: Branch, current: Branch) -> StoredBranch:
+    shared_count = branch.common(current)
+    events = branch.scenario.events[shared_count:]
+    params, common_params = branch.scenario.protocol.params, current.scenario.protocol.params
+    return StoredBranch(
+        id=branch.id,
+        name=branch.name,
+        common=shared_count,
+        events=[event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in events],
+        t=branch.t,
+        own=branch.own,
+        before=None if branch.before is None else branch.before.id,
+        expected=branch.expected,
+        reached=branch.reached,
+        duration_s=written(branch.scenario, "duration_s"),
+        params={name: x for name, x in params.items() if x != common_params.get(name)},
     )
 
 
@@ -86,17 +78,13 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
     """
     if not stored.all:
         return
-    current, event_by_json = branches.current, dict[str, Any]()
+    current = branches.current
     by_id: dict[int, Branch] = {}
     for entry in stored.all:
-        # Equal events must become one object, because `Branch.common` compares events by identity.
-        own_events = [
-            event_by_json.setdefault(json.dumps(event), load_event(event)) for event in entry.events
-        ]
         scenario = current.scenario
         # `by_id` is empty only for the first entry, which updates the current branch instead of creating a branch.
         if by_id:
-            events = (*scenario.events[: entry.common], *own_events)
+            events = (*scenario.events[: entry.common], *map(load_event, entry.events))
             scenario = _with_written_values(scenario, entry).model_copy(update={"events": events})
         branch = Branch(scenario, entry.t, entry.own) if by_id else current
         branch.id, branch.name, branch.own = entry.id, entry.name, entry.own
@@ -107,9 +95,10 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
         )
         by_id[entry.id] = branch
     for entry in stored.all:
-        # Link each branch to the branch that undo returns to, unless that branch was not stored.
+        # Link each branch to the branch that undo returns to, unless an earlier version has left that branch out.
         by_id[entry.id].before = None if entry.before is None else by_id.get(entry.before)
-    branches.others = [by_id[id] for id in stored.others]
+    # Earlier versions could list the current branch among the others.
+    branches.others = [by_id[id] for id in stored.others if id != current.id]
     branches.undone = [by_id[id] for id in stored.undone]
     branches.ids = count(max(by_id) + 1)
 
@@ -122,14 +111,3 @@ def _with_written_values(scenario: Settled, entry: StoredBranch) -> Settled:
         choice = scenario.protocol.model_copy(update={"params": scenario.protocol.params | entry.params})
         scenario = scenario.model_copy(update={"protocol": choice})
     return scenario
-
-
-def _reachable(branches: Branches) -> Iterator[Branch]:
-    """Yield the current branch, then each branch that undo, redo or a switch can lead to."""
-    seen: set[int] = set()
-    for start in (branches.current, *reversed(branches.undone), *reversed(branches.others)):
-        branch: Branch | None = start
-        while branch is not None and branch.id not in seen:
-            seen.add(branch.id)
-            yield branch
-            branch = branch.before

@@ -69,10 +69,7 @@ class AdaptedDocument:
         return self._base.model_copy(update=changes)
 
     def command(self, event: AnyCommand) -> AnyCommand:
-        """Return the command, or the note that replaces it if the protocol or radio does not support it.
-
-        Each call returns the same object for a command, because snapshots compare commands by identity.
-        """
+        """Return the command, or the note that replaces it if the protocol or radio does not support it."""
         if id(event) in self._notes:
             return self._notes[id(event)][1]
         try:
