@@ -164,6 +164,6 @@ def _moves(run: Run) -> list[tuple[int, Plant | Guess]]:
     The result is cached, because every state frame needs it.
     """
     if run not in _searched or _searched[run][0] is not run.scenario:
-        moves = [(k, event) for k, event in run.scenario.in_order() if isinstance(event, Plant | Guess)]
-        _searched[run] = run.scenario, moves
+        moves = [(k, e) for k, e in enumerate(run.scenario.events) if type(e) is Plant or type(e) is Guess]
+        _searched[run] = run.scenario, sorted(moves, key=lambda move: move[1].t)
     return _searched[run][1]

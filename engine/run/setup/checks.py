@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from math import inf
 from typing import Any, NamedTuple
 
@@ -109,24 +110,31 @@ def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
         raise ScenarioError("workload.content", "attributes", allowed, f"{spec.title} supports only channels")
 
 
-def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
-    """Raise ScenarioError if the workload and the events use more than `room` different channels."""
+def check_channels(
+    scenario: Scenario, spec: ProtocolSpec, room: int, known: Sequence[str] | None = None
+) -> list[str]:
+    """Return the channels that the workload and the events use. Raises ScenarioError if there are more than `room`.
+
+    `known`: the result for this scenario without its last event, so that only that event is checked.
+    """
     limit_parameter = spec.name_of(Role.CHANNELS)
     # A content-based protocol has no limit on channels unless the scenario sets it.
     if spec.by_content and limit_parameter not in scenario.protocol.params:
-        return
+        return []
     hint = f", or a larger protocol.params.{limit_parameter}" if limit_parameter else ""
-    names = [] if scenario.workload is None else scenario.workload.names
+    names = list(known or (scenario.workload.names if scenario.workload else ()))
     if len(names) > room:
         allowed = f"at most {room}{hint}"
         raise ScenarioError("workload.channels", len(names), allowed, "too many channels")
-    for k, event in enumerate(scenario.events):
+    first = 0 if known is None else len(scenario.events) - 1
+    for k, event in enumerate(scenario.events[first:], first):
         name = getattr(event, "channel" if spec.by_content else "channel_name", None)
         if name is not None and name not in names:
             names.append(name)
             if len(names) > room:
                 allowed = f"at most {room} channels{hint}"
                 raise ScenarioError(f"events[{k}].channel", name, allowed, "too many channels")
+    return names
 
 
 def check_later_events(grown: Settled, event: Command, network: Network, now: float) -> None:

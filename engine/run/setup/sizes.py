@@ -1,7 +1,8 @@
 """Chooses the sizes of a protocol's tables from the scenario (see `engine.core.demand`), and warns of too small tables.
 
 Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. Such a
-command therefore writes the sizes into the document.
+command therefore writes the sizes into the document. Finding out whether it changes them means going through all commands
+of the run, so in a long schedule the first command writes them in any case.
 
 Outages that mobility or a trace causes are not known in advance, so they do not enlarge the `store` of Phoenix and
 MFT-PubSub. If a scenario corrupts memory or messages, or injects messages, `recent` does not grow, and the `memory` and
@@ -40,6 +41,8 @@ from engine.scenario.schedule import Schedule
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
 SIZE_OF_RECORDS = Size(lambda demand: demand.subscriptions + MORE_RECORDS)
 ECHO_HOPS = 2  # a neighbour sends a flood back
+LONG_SCHEDULE = 2_000
+"""With more commands, including generated commands, a live command does not compute the sizes again."""
 
 
 class ScenarioDemand:
@@ -63,6 +66,14 @@ class ScenarioDemand:
     def after(self, grown: Settled) -> "ScenarioDemand":
         """Return the demand of `grown`, which is this scenario with a live command appended."""
         return ScenarioDemand(grown, self._network, self.params, self._workload, self._count_subscriptions)
+
+    @property
+    def is_long(self) -> bool:
+        """Whether the events, the workload and the expected faults of storms are more than LONG_SCHEDULE commands."""
+        events, duration_s = self._scenario.events, self._scenario.duration_s
+        room = LONG_SCHEDULE - len(events) - len(self._workload)
+        storms = (event for event in events if type(event) is Storm)
+        return room < 0 or room < sum((s.duration_s or duration_s) * sum(s.rates.values()) for s in storms)
 
     @cached_property
     def subscriptions(self) -> int:
@@ -239,19 +250,18 @@ class Sizes:
 
     def kept_in(self, grown: Settled) -> Settled:
         """Return the scenario with a new live command, and with these sizes written if it would otherwise get others."""
-        later = Sizes(self._spec, grown.protocol.params, self.demand.after(grown))
+        demand = self.demand.after(grown)
+        if demand.is_long:
+            return _with_params(grown, self.automatic)
+        later = Sizes(self._spec, grown.protocol.params, demand)
         return grown if later.automatic.items() <= self.automatic.items() else self.written_into(grown)
 
     def written_into(self, scenario: Settled) -> Settled:
         """Return the scenario with the automatic sizes as explicit parameters, except defaults that have room to spare."""
-        choice = scenario.protocol
         spare = {
             p.name for p, size in self._declared if size.grows_by_one and size.needed(self.demand) < p.default
         }
-        params = {**choice.params, **{k: x for k, x in self.automatic.items() if k not in spare}}
-        if params == choice.params:
-            return scenario
-        return scenario.model_copy(update={"protocol": choice.model_copy(update={"params": params})})
+        return _with_params(scenario, {k: x for k, x in self.automatic.items() if k not in spare})
 
     @property
     def _values(self) -> dict[str, Any]:
@@ -293,6 +303,15 @@ class Sizes:
                     case=p.name,
                 )
         return found
+
+
+def _with_params(scenario: Settled, values: Mapping[str, Any]) -> Settled:
+    """Return the scenario with these values written as parameters of its protocol."""
+    choice = scenario.protocol
+    params = {**choice.params, **values}
+    if params == choice.params:
+        return scenario
+    return scenario.model_copy(update={"protocol": choice.model_copy(update={"params": params})})
 
 
 def _size_of(p: Param) -> Size | None:

@@ -6,6 +6,8 @@ from engine.core.warning_kinds import texts
 from engine.layers.overflows import FORGOTTEN
 from engine.layers.zone_sizes import most_contacts
 from engine.run.run import Run
+from engine.scenario.scenario import as_document
+from engine.scenario.schedule import Schedule
 from tests.engine.support import play, publish, subscribe
 
 GRID = {"kind": "grid", "n": 16}
@@ -69,6 +71,20 @@ def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactl
         each.advance(12)
         assert each.digest == run.digest
         assert texts(each.warnings())[0].startswith("memory = 16 ")
+
+
+@pytest.mark.parametrize("duration", [{}, {"duration_s": 3_000}])
+def test_a_live_command_does_not_go_through_a_long_schedule_and_replays_exactly(monkeypatch, duration):
+    storm = {"t": 50, "do": "storm", "link_flaps_per_s": 1, "repair_s": 2, **duration}
+    run = play(document("phoenix", {"kind": "line", "n": 3}, [subscribe("2"), storm], 3_050), 2)
+    with monkeypatch.context() as patch:
+        patch.setattr(Schedule, "__init__", lambda *_: pytest.fail("the schedule is computed again"))
+        run.command({"do": "subscribe", "node": "1", "channel": "c"})
+        run.command({"do": "fail-node", "node": "1"})
+        for _ in range(40):
+            run.command({"do": "publish", "node": "0", "channel": "c"})
+    replay = play(as_document(run.scenario), 2)
+    assert (replay.params, replay.digest) == (run.params, run.digest)
 
 
 def test_a_time_that_a_live_command_has_fixed_is_no_longer_listed_as_automatic():
