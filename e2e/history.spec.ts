@@ -130,7 +130,7 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await openMesh(page)
   const isAsLeft = await leaveWithFault(page, 'K')
   const first = await sessionOf(page)
-  await Promise.all([page.waitForResponse('**/link?stay=true'), openScenario(page, line('Second'))])
+  await Promise.all([page.waitForResponse('**/link'), openScenario(page, line('Second'))])
   await newRun(page, () => server.endSessions())
   await page.goBack()
   await isAsLeft()

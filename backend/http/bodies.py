@@ -10,9 +10,7 @@ from backend.catalogue.run_problems import WarningDetail
 from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES, MAX_TIME_S
 from engine.networks.geo_origin import GeoOrigin
-from engine.scenario.share_link import Question
-
-MAX_FRAGMENT = 4_000_000
+from engine.scenario.share_link import MAX_FRAGMENT, Question
 
 Fragment = Annotated[
     str, Field(max_length=MAX_FRAGMENT, description="a share link's part after `#`, with or without the `#`")

@@ -1,12 +1,12 @@
 """Converts between share link fragments and the server's runs, sessions and response bodies."""
 
-import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
 
 from backend.http.bodies import SharedLink, Unlinked
 from backend.live.control.share_links import shared_run
 from backend.live.timeline.session_start import ExpectedDigest, Moment, Start
+from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.run import sharing
 from engine.run.run import Run
@@ -19,6 +19,8 @@ LONG = 2_000
 """Characters above which some chats and mailers cut a link."""
 LEAD_S = 3.0
 """A link to a moment starts its run this many seconds before that moment."""
+REST_OF_REQUEST = 300
+"""Bytes for the other fields of a request that holds a link, such as a question."""
 
 
 def make_link(
@@ -54,6 +56,13 @@ def _as_link(shared: Shared, digest: str, end_s: float) -> SharedLink:
     )
 
 
+def check_fits_request(link: SharedLink, settings: Settings) -> None:
+    """Raise ScenarioError if this server would refuse the request that opens the link."""
+    if link.length > (most := settings.max_body - REST_OF_REQUEST):
+        allowed = f"at most {most:,} characters on this server; {share_link.SMALLER}"
+        raise ScenarioError("link", f"{link.length:,} characters", allowed, share_link.TOO_BIG)
+
+
 def unlink(text: str) -> Unlinked:
     """Decode a link's fragment, or its complete URL, into a response body. Raises ScenarioError."""
     shared = share_link.decode(text)
@@ -67,12 +76,12 @@ def unlink(text: str) -> Unlinked:
     )
 
 
-async def open_link(text: str, most_s: float) -> tuple[Scenario, Start]:
+def open_link(text: str, most_s: float) -> tuple[Scenario, Start]:
     """Decode a link into its scenario and the start of its session: paused at the link's end, or running shortly before it.
 
     Raises ScenarioError if the link is invalid, needs a missing plug-in, or ends after `most_s` virtual seconds.
     """
-    shared = await asyncio.to_thread(share_link.decode, text)
+    shared = share_link.decode(text)
     sharing.require_plugins(shared)
     if shared.end_s is not None and shared.end_s > most_s:
         allowed = f"at most {most_s:,g} virtual seconds on this server"

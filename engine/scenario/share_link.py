@@ -37,6 +37,9 @@ from engine.scenario.scenario import Scenario, as_document, dump, load_scenario
 
 PREFIX = "s1."
 COMPLETE = "the complete link as it was shared; ask for it again"
+MAX_FRAGMENT = 4_000_000
+"""The most characters of a link that a server reads."""
+TOO_BIG, SMALLER = "this run is too big for a link", "use a smaller network or trace, or fewer commands"
 
 # Typical pieces of scenario documents. The most frequent come last, where deflate reaches them with the shortest codes.
 _DICTIONARY = (
@@ -90,7 +93,7 @@ class _About(Part):
 
 
 def encode(shared: Shared) -> str:
-    """Return the URL fragment for `shared`, without the `#`. Raises ScenarioError for a field that a link cannot hold."""
+    """Return the URL fragment for `shared`, without the `#`. Raises ScenarioError if the link would not open."""
     tree: dict[str, Any] = as_document(shared.scenario)
     # The link's prefix implies the document's version.
     del tree["version"]
@@ -103,7 +106,14 @@ def encode(shared: Shared) -> str:
         "p": dict(shared.plugins),
         "a": shared.automatic,
     }
-    return _packed({"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)})
+    fragment = _packed({"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)})
+    # A run may exceed the limits of a document, through live commands or because a program has more memory.
+    try:
+        decode(fragment)
+    except ScenarioError as error:
+        problem = f"a link to this run would not open: {error.problem}"
+        raise ScenarioError(error.path, error.value, error.allowed, problem) from None
+    return fragment
 
 
 def public(link: str) -> str:
@@ -114,12 +124,19 @@ def public(link: str) -> str:
 
 
 def _packed(packet: dict[str, Any]) -> str:
-    """Return the fragment with these fields, and only the public part of the scenario."""
+    """Return the fragment with these fields, and only the public part of the scenario. Raises ScenarioError."""
     text = dump(packet | {"s": public_scenario(packet["s"])})
+    if len(text) > MAX_DOCUMENT:
+        allowed = f"a scenario of at most {MAX_DOCUMENT:,} bytes; {SMALLER}"
+        raise ScenarioError("link", f"{len(text):,} bytes", allowed, TOO_BIG)
     # Use raw deflate (-15: no header) at the highest level, with a preset dictionary of typical scenario text.
     compressor = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zlib.Z_DEFAULT_STRATEGY, _DICTIONARY)
     body = compressor.compress(text) + compressor.flush()
-    return PREFIX + base64.urlsafe_b64encode(body + _checksum(body)).rstrip(b"=").decode()
+    fragment = PREFIX + base64.urlsafe_b64encode(body + _checksum(body)).rstrip(b"=").decode()
+    if len(fragment) > MAX_FRAGMENT:
+        allowed = f"at most {MAX_FRAGMENT:,} characters; {SMALLER}"
+        raise ScenarioError("link", f"{len(fragment):,} characters", allowed, TOO_BIG)
+    return fragment
 
 
 def decode(fragment: str) -> Shared:

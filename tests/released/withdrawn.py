@@ -11,6 +11,7 @@ WITHDRAWN = {
     "MeshProposal": ("unsuited", "stated", "params", "roles", "workload"),
     "server run": ("repair",),
     "server publication": ("expected", "out_of_reach", "on_its_way", "kept"),
+    "GET /api/sessions/{id}/link": ("stay",),
 }
 """The withdrawn fields of each message. A message that has lost its `type` is withdrawn as a whole."""
 WITHDRAWN_WARNINGS = {"default-rate", "load-ended", "unused-role", "weak-routes"}

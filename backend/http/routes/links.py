@@ -13,6 +13,7 @@ from backend.http.errors import refusals
 from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.http.unparsed import Body, Unparsed, described
+from backend.live.tracks import size_limits
 from backend.settings import Settings
 from backend.storage.store import DAY
 from engine.scenario import share_link
@@ -42,15 +43,17 @@ async def moment(body: MomentAsked) -> SharedLink:
 )
 async def shorten(server: Server, body: Unparsed) -> ShortLink:
     """Store a fragment under a short name. The same fragment always gets the same name, whose content never changes."""
-    fragment = await server.work.call(_that_opens, body)
+    fragment = await server.work.call(_that_opens, body, server.settings)
     name = await asyncio.to_thread(server.store.keep_link, fragment, server.settings.links_mb * 1e6)
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
 
 
-def _that_opens(body: Body) -> str:
-    """Return the public form of the fragment in a request's body. Raises ScenarioError unless it can be opened."""
+def _that_opens(body: Body, settings: Settings) -> str:
+    """Return the public form of the fragment in a request's body. Raises ScenarioError unless this server can open it."""
     fragment: str = body.parsed(FragmentBody).fragment
-    share_links.unlink(fragment)
+    scenario, _ = share_links.open_link(fragment, settings.max_virtual_s)
+    size_limits.check_event_count(scenario, settings)
+    size_limits.check(scenario, settings)
     return share_link.public(fragment)
 
 

@@ -14,7 +14,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
 from backend.http import preview
-from backend.http.bodies import MAX_FRAGMENT, FragmentBody
+from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
 from backend.http.root_path import with_root_path
 from backend.http.route_policy import Cost, Router, Where
@@ -26,7 +26,7 @@ from backend.settings import Settings
 from backend.system.work import OverLimit
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
-from engine.scenario.share_link import Shared
+from engine.scenario.share_link import MAX_FRAGMENT, Shared
 
 router = Router(include_in_schema=False)
 READ = ["GET", "HEAD"]

@@ -28,6 +28,7 @@ from backend.live.questions.metric_moment import moment_search
 from backend.live.questions.question_queue import current_asker
 from backend.live.questions.why import Question, what_was_said, who_set
 from backend.live.timeline.session_start import Start
+from backend.live.tracks import size_limits
 from backend.live.tracks.track import Track
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
@@ -101,7 +102,9 @@ async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start,
     # An example that begins at its default time may be restored from a cached state instead of being simulated again.
     cached_example = body.example if body.from_s is None else None
     if body.link is not None:
-        scenario, start = await share_links.open_link(body.link, server.settings.max_virtual_s)
+        scenario, start = await asyncio.to_thread(
+            share_links.open_link, body.link, server.settings.max_virtual_s
+        )
     else:
         document = body.scenario if body.example is None else examples.scenario(body.example)
         scenario = await asyncio.to_thread(lambda: load_scenario(scenario_in(document or {}).document))
@@ -113,9 +116,7 @@ async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start,
     if body.play is not None:
         start.play = body.play
     start.hurry = body.hurry
-    if len(scenario.events) > server.settings.max_events:
-        allowed = f"at most {server.settings.max_events:,} events on this server"
-        raise ScenarioError("events", len(scenario.events), allowed, "too many events")
+    size_limits.check_event_count(scenario, server.settings)
     return scenario, start, cached_example
 
 
@@ -177,7 +178,7 @@ def _for_asker(document: Document) -> Document:
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
     report = await server.sessions.on(
-        id, lambda session: run_report(session.finish_moment(), most_events=_REPORT_EVENTS)
+        id, lambda session: run_report(session.finished_run(), most_events=_REPORT_EVENTS)
     )
     report["scenario"] = _for_asker(report["scenario"])
     return report
@@ -190,7 +191,7 @@ async def report_warnings(server: Server, id: Id) -> list[WarningDetail]:
     def find(run: Run) -> list[WarningDetail]:
         return details(all_warnings(run, books_of(run, _REPORT_EVENTS), after_warmup(run)), run.protocol)
 
-    return await server.sessions.on(id, lambda session: find(session.finish_moment()))
+    return await server.sessions.on(id, lambda session: find(session.finished_run()))
 
 
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
@@ -225,20 +226,16 @@ async def moment(
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
-async def link(
-    server: Server,
-    id: Id,
-    stay: Annotated[
-        bool, Query(description="a run that was stepped into a moment does not finish it")
-    ] = False,
-) -> SharedLink:
-    """The run so far as a share link, which replays to this very moment."""
-    return await server.sessions.on(
-        id,
-        lambda track: share_links.make_link(
-            track.share(stay=stay), track.shared.first_command, track.present.now, track.of_compared_runs
-        ),
-    )
+async def link(server: Server, id: Id) -> SharedLink:
+    """The run so far as a share link, which replays to this very moment. The status is 422 if the link would not open."""
+
+    def make(track: Track) -> SharedLink:
+        first_command, present_s = track.shared.first_command, track.present.now
+        return share_links.make_link(track.share(), first_command, present_s, track.of_compared_runs)
+
+    made = await server.sessions.on(id, make)
+    share_links.check_fits_request(made, server.settings)
+    return made
 
 
 @router.get(

@@ -50,9 +50,8 @@ def link_to_current_moment(
 ) -> str:
     """Return the URL fragment of a link to the moment shown, without simulating anything.
 
-    A replay processes all events of its last moment. If this run may have some left, the link has no digest.
+    A replay processes all events of its last moment. If this run has some left, the link has no digest.
     """
-    is_finished = run.now > 0 and run.before_step is None
-    digest = run.digest if is_finished else None
+    digest = None if run.is_mid_instant else run.digest
     shared = shared_run(run, first_command, present_s, compared)
     return share_link.encode(replace(shared, digest=digest, end_s=run.now))

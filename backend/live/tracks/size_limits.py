@@ -69,6 +69,13 @@ def check_node_count(scenario: Scenario, settings: Settings) -> None:
     _check(nodes, protocol(scenario.protocol.name), settings)
 
 
+def check_event_count(scenario: Scenario, settings: Settings) -> None:
+    """Raises ScenarioError if the document has too many events."""
+    if len(scenario.events) > settings.max_events:
+        allowed = f"at most {settings.max_events:,} events on this server"
+        raise ScenarioError("events", len(scenario.events), allowed, "too many events")
+
+
 def check_network(network: Network, spec: ProtocolSpec, settings: Settings) -> None:
     """Raises ScenarioError for a network that is too large or too dense for a session with this protocol."""
     _check(network.n, spec, settings)

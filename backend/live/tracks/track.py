@@ -8,6 +8,7 @@ track, and `backend.live.tracks.compared_tracks` for the others. Only the sessio
 import asyncio
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from math import inf
 from typing import Any
@@ -23,8 +24,10 @@ from backend.live.timeline.snapshot_cache import Prepared, PreparedRun, key_of
 from backend.live.timeline.snapshots import LAST_S, Snapshots, is_fast_forwarding
 from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
+from engine.core.errors import PluginError, ProtocolBug
 from engine.run.measure.delivery_states import is_final
 from engine.run.run import Run
+from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.automatic.record import Automatic
 from engine.scenario.public import public_scenario
 from engine.scenario.scenario import as_document
@@ -220,23 +223,23 @@ class Track:
             curves = self.branches.current.curves.until(self.run.now)
             self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves))
 
-    def finish_moment(self) -> Run:
-        """Simulate the remaining events of the current instant, which a single step may have left, and return the run."""
-        try:
-            self.run.advance(self.run.now)
-        finally:  # viewers also learn that a rule has stopped the run
-            self.broadcast.emit(self.shared.clock(), at_once=True)
-        return self.run
+    def finished_run(self) -> Run:
+        """Return the run shown, at the end of its current instant. Raises the ScenarioError that has stopped it.
 
-    def share(self, *, stay: bool = False) -> Run:
-        """Return the run for a link to this moment, and cache its snapshot so that opening the link needs no replay.
-
-        `stay`: after a single step, leave the track as it is, and return a copy that has finished the instant.
+        Only the owner's controls move the run, so a copy simulates what a single step has left of the instant.
         """
-        if stay and self.run.before_step is not None:
-            copy = Run(self.run.scenario, trace="none", saved=self.run.kept())
-            copy.advance(copy.now)
-            return copy
-        run = self.finish_moment()
-        self.keep(key_of(run.scenario, run.now))
+        run = self.run
+        if run.is_mid_instant and not has_stopped(run):
+            saved = None  # if the state of a plug-in cannot be saved, the copy replays from the start
+            with suppress(ProtocolBug, PluginError):
+                saved = run.kept()
+            run = Run(run.scenario, trace="none", saved=saved)
+        run.advance(self.run.now)
+        return run
+
+    def share(self) -> Run:
+        """Return the run for a link to this moment, and cache its snapshot so that opening the link needs no replay."""
+        run = self.finished_run()
+        if run is self.run:
+            self.keep(key_of(run.scenario, run.now))
         return run

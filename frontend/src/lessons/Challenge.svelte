@@ -64,7 +64,7 @@
   async function share(): Promise<void> {
     try {
       const address = inPage ? pageAddress() : (await publicOrigin()) + publicPath('/')
-      link = `${address}#lesson.${name}.${(await api.link(run.session, true)).fragment}`
+      link = `${address}#lesson.${name}.${(await api.link(run.session)).fragment}`
     } catch (error) {
       notices.showError('The result cannot be shared', asProblem(error))
     }

@@ -357,6 +357,8 @@ class Session {
         return
       case 'error': {
         if (this.ownVote.receive(message)) return
+        // The user has not asked for the link in the address bar. *Share* explains why a run has no link.
+        if (message.ref === null && message.path === 'link') return
         const problem: Problem = { ...message }
         if (message.ref === null) this.removesPoll = false
         if (message.path === 'seek') this.seeking.arrived()

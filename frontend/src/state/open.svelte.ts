@@ -399,7 +399,7 @@ class Opening {
       const [{ fragment }, canBeHere] = await within(COPY_WAIT_S.link, (signal) =>
         Promise.all([
           patiently(
-            () => api.link(run.session, false, { signal }),
+            () => api.link(run.session, { signal }),
             () => isWanted() && !signal.aborted,
           ),
           playsHere(run.world.n, location, { signal }),
@@ -479,7 +479,7 @@ class Opening {
     visitedRuns.update(key, { playing: state.playing && !state.until })
     // The server may delete the session before the user returns.
     if (!embedding && !run.edited && state.replaying === null)
-      api.link(id, true).then(
+      api.link(id).then(
         ({ fragment }) => visitedRuns.update(key, { link: fragment }),
         () => undefined,
       )

@@ -41,7 +41,7 @@ function noteAfterwards(): void {
 /** Stores a link to the current moment, so that a reload can resume a run inside the browser. */
 async function keepTime(): Promise<void> {
   const key = opening.key
-  const link = await api.link(run.session, true).catch(() => null)
+  const link = await api.link(run.session).catch(() => null)
   if (link && opening.isShown(key) && run.state?.playing)
     visitedRuns.update(key, { link: link.fragment, playing: true })
 }

@@ -322,8 +322,7 @@ export const api = {
       signal,
     })
   },
-  link: (id: string, stay = false, options?: RequestInit) =>
-    json<SharedLink>(`/api/sessions/${part(id)}/link${stay ? '?stay=true' : ''}`, options),
+  link: (id: string, options?: RequestInit) => json<SharedLink>(`/api/sessions/${part(id)}/link`, options),
   comparison: (id: string) => json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison`),
   reportWarnings: (id: string) => json<WarningDetail[]>(`/api/sessions/${part(id)}/warnings`),
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),

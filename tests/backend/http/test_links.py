@@ -1,5 +1,6 @@
 """Tests that a share link reproduces the identical run, and that altered links are refused."""
 
+import hashlib
 from collections.abc import Callable
 from typing import Any
 
@@ -63,16 +64,18 @@ def test_a_share_link_opens_a_run_identical_to_the_original(server: Serving) -> 
             assert {p["data"] for p in welcome["publications"] + other.all("publication")} == {"hello"}
 
 
-def test_a_share_link_made_before_pending_events_have_run_has_the_digest_that_viewers_see(
+def test_a_share_link_made_before_pending_events_have_run_has_the_digest_of_a_replay(
     server: Serving,
 ) -> None:
     """The events at time 0 have not run yet, just as a single step may leave events of an instant."""
     session = server.create(events=[{"t": 0, "do": "subscribe", "node": "4", "channel": "c"}])
     with server.viewer(session) as viewer:
         link = server.http.get(f"/api/sessions/{session['id']}/link").json()
-        viewer.send(type="ping", ref=1)
-        viewer.until("pong")
-        assert viewer.all("run")[-1]["digest"] == link["digest"]
+        shown = viewer.all("welcome")[0]["run"]["digest"]
+        assert server.http.get(f"/api/sessions/{session['id']}").json()["digest"] == shown != link["digest"]
+    replay = Run(share_link.decode(link["fragment"]).scenario)
+    replay.advance(0)
+    assert link["digest"] == replay.digest
 
 
 def test_a_share_link_to_a_chosen_time_starts_playback_three_seconds_before_that_time(
@@ -237,3 +240,25 @@ def test_the_start_settings_of_a_session_survive_a_json_round_trip() -> None:
         "n", goal=3.0, play=True, speed=7.0, expected_digest=expected, first_command=2, curves=curves
     )
     assert PLAIN_START.validate_json(PLAIN_START.dump_json(start)) == start
+
+
+@pytest.mark.slow
+def test_a_server_makes_no_link_or_short_link_that_its_own_limits_would_refuse(own_server):
+    server = own_server(max_body=1_000, max_nodes=5, max_events=20, max_virtual_s=100)
+    session = server.create()
+    with server.viewer(session) as owner:
+        for k in range(20 - 1):
+            owner.command(k, do="note", text=hashlib.sha256(bytes([k])).hexdigest())
+    problem = refused(server.http.get(f"/api/sessions/{session['id']}/link"), 422)
+    assert problem["message"] == "this run is too big for a link"
+    notes = [{"t": 1, "do": "note", "text": "x"}] * 21
+    for path, changes, end_s in (
+        ("topology", {"topology": {"kind": "line", "n": 6}}, 1),
+        ("events", {"events": notes}, 1),
+        ("link.end_s", {}, 101),
+    ):
+        link = share_link.encode(
+            share_link.Shared(load_scenario(scenario(**changes)), ENGINE_VERSION, end_s=end_s)
+        )
+        assert refused(server.http.post("/api/sessions", json={"link": link}), 422)["path"] == path
+        assert refused(server.http.post("/api/links", json={"fragment": link}), 422)["path"] == path

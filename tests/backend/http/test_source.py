@@ -107,18 +107,6 @@ def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, 
     assert len(replays) == 1
 
 
-def test_a_share_link_requested_with_stay_true_does_not_run_pending_events_in_a_paused_session(server):
-    session = server.create({"scenario": LINE, "play": False})
-    address = f"/api/sessions/{session['id']}/link"
-    with server.viewer(session) as viewer:
-        step(viewer, play_to(viewer, 10.0015)["events"])
-        before = latest(server, session["id"])
-        link = server.http.get(address, params={"stay": True}).json()
-        assert latest(server, session["id"]) == before
-        assert server.http.get(address).json() == link
-        assert latest(server, session["id"])["events"] == before["events"] + 1
-
-
 def test_an_edited_protocol_can_be_debugged_and_replays_do_not_repeat_its_print_output(
     own_server, own_registry
 ):

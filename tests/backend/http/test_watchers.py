@@ -1,6 +1,7 @@
-"""Tests everything that a watcher may ask of a session: none of it may delay the owner or end the session."""
+"""Tests everything that a watcher may ask of a session: none of it may move the run, delay the owner or end the session."""
 
 import asyncio
+import json
 import re
 import socket
 import threading
@@ -19,6 +20,9 @@ from backend.live.questions.why import Question
 from backend.live.wire.unions import WATCHERS_MAY
 from engine.check.play import GivenUp
 from engine.core.pause_points import CHECK
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.http.test_why import EVENTS
 from tests.backend.support import PATIENCE_S, kind, scenario, wait_for
@@ -49,6 +53,11 @@ def paused(server):
     return session, f"/api/sessions/{session['id']}"
 
 
+def filled(path):
+    """Return a route's path with valid parameters and a valid query."""
+    return re.sub(r"{(\w+).*?}", lambda name: IN_PATH[name[1]], path) + COMPUTED.get(path, "")
+
+
 def test_every_route_and_message_that_reaches_a_session_is_listed_here():
     declared = [
         route.path
@@ -77,8 +86,7 @@ def test_every_route_of_a_watcher_waits_in_the_queue(server, monkeypatch):
     monkeypatch.setattr(QuestionQueue, "_turn", note)
     for path in (*COMPUTED, *READ):
         turns.clear()
-        filled = re.sub(r"{(\w+).*?}", lambda name: IN_PATH[name[1]], path) + COMPUTED.get(path, "")
-        assert server.http.get(url + filled).status_code == 200, path
+        assert server.http.get(url + filled(path)).status_code == 200, path
         assert {is_owner for is_owner, _ in turns} == {False}, path
         assert ((False, False) in turns) == (path in COMPUTED), path
     for token, is_owner in ((session["token"], True), ("wrong", False)):
@@ -87,6 +95,59 @@ def test_every_route_of_a_watcher_waits_in_the_queue(server, monkeypatch):
         assert turns[-1] == (is_owner, is_owner)
     for path in NEED_TOKEN:
         assert server.http.post(url + path, json={"scenario": scenario(), "token": "x"}).status_code == 403
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("moment", ["present", "past", "restored"])
+def test_nothing_that_a_watcher_sends_moves_a_run_in_the_middle_of_an_instant(server, moment):
+    document = scenario(events=EVENTS)
+    session = server.create(
+        {"scenario": document, "from_s": 30 if moment == "past" else 25.04, "play": False}
+    )
+    url = f"/api/sessions/{session['id']}"
+
+    def state():
+        server.http.get(f"{url}/figures")  # waits for earlier requests
+        live = server.sessions.live[session["id"]]
+        runs = [(run.now, run.progress, run.digest, run.scenario) for run in (live.run, live.main.present)]
+        return runs, live.playback.state, live.playback.pace.speed
+
+    with server.viewer(session) as owner:
+        owner.send(type="seek", t=25.04)
+        for _ in range(100):  # until only the first of two neighbours has received a broadcast
+            owner.send(type="step", what="event")
+            owner.send(type="link")
+            if (link := share_link.decode(owner.until("linked")["fragment"])).digest is None:
+                break
+    if moment == "restored":
+        loop = server.sessions.live[session["id"]].task.get_loop()
+        asyncio.run_coroutine_threadsafe(server.sessions.park(session["id"]), loop).result()
+        assert session["id"] not in server.sessions.live
+    before, finished = state(), Run(load_scenario(document))
+    finished.advance(link.end_s)
+    assert before[0][0][1].events < finished.events
+    for path in (*COMPUTED, *READ):
+        assert server.http.get(url + filled(path)).status_code in (200, 422), path
+        assert state() == before, path
+    assert server.http.get(f"{url}/link").json()["digest"] == finished.digest
+    assert server.http.get(f"{url}/report").json() == json.loads(json.dumps(run_report(finished)))
+    messages = {
+        "hello": {"v": 1},
+        "select": {"node": "1"},
+        "show": {"messages": [], "losses": True},
+        "follow": {"value": True},
+        "vote": {"poll": "a", "voter": "b", "answer": ["1"]},
+        "more": {},
+        "ping": {"ref": 1},
+        "preview": {"ref": 2, "node": "0", "channel": "c", "holds": True},
+    }
+    assert messages.keys() == CHEAP_MESSAGES | QUEUED_MESSAGES
+    with server.viewer(session, owner=False) as watcher:
+        for type, fields in messages.items():
+            watcher.send(type=type, **fields)
+        watcher.until("previewed")
+        assert [error["path"] for error in watcher.all("error")] == ["type", "vote.poll"]
+    assert state() == before
 
 
 @pytest.mark.slow

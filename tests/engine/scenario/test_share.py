@@ -2,6 +2,7 @@
 
 import base64
 import json
+import re
 import string
 import zlib
 from pathlib import Path
@@ -12,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.core.errors import ScenarioError
-from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -176,3 +177,24 @@ def test_view_parameters_after_a_share_link_are_ignored() -> None:
     assert share_link.content_id(address) == share_link.content_id(link)
     with pytest.raises(ScenarioError, match="cut or altered"):
         share_link.decode(f"{link[:-1]}&view=ring")
+
+
+@pytest.mark.parametrize(("limit", "unit"), [("MAX_DOCUMENT", "bytes"), ("MAX_FRAGMENT", "characters")])
+def test_a_link_is_made_up_to_the_size_that_opens_and_refused_beyond_it(monkeypatch, limit, unit):
+    shared = share_link.Shared(scenario(), "1.0.0")
+    monkeypatch.setattr(share_link, limit, 1)
+    with pytest.raises(ScenarioError, match="too big for a link") as caught:
+        share_link.encode(shared)
+    size = int(re.search(rf"(\d+) {unit}", str(caught.value.value))[1])
+    monkeypatch.setattr(share_link, limit, size)
+    assert share_link.decode(share_link.encode(shared)).scenario == shared.scenario
+    monkeypatch.setattr(share_link, limit, size - 1)
+    with pytest.raises(ScenarioError, match="fewer commands"):
+        share_link.encode(shared)
+
+
+def test_a_network_that_needs_more_memory_than_links_allow_gets_no_link():
+    with by_memory(10**11):
+        large = scenario(topology={"kind": "ring", "n": 20_001}, events=[])
+    with pytest.raises(ScenarioError, match=r"would not open.*20,000"):
+        share_link.encode(share_link.Shared(large, "1.0.0"))

@@ -79,6 +79,15 @@ test('code over the size limit is rejected when encoding, decoding and patching'
   expect(() => changedText(change, 'a')).toThrow('at most 100,000')
 })
 
+test.each([
+  ['control characters', { text: '\u0001'.repeat(MAX_TEXT) }, RUN, 'Send the file'],
+  ['a file name with a space', { file: 'my protocol.py' }, RUN, '“my protocol.py”'],
+  ['an origin with an umlaut', { origin: 'größe' }, RUN, '“größe”'],
+  ['a run that no browser opens', {}, `s1.${'A'.repeat(2 ** 21)}`, 'a link this long'],
+])('a link that would not open is refused when it is made: %s', (_, changes, run, says) =>
+  expect(encodeChange({ ...code('x'), ...changes }, null, run)).rejects.toThrow(says),
+)
+
 test('a subclass in place of the original is a rewrite, but an edit or an appended subclass is not', () => {
   const original = 'class A:\n\n  x = 1\n\n  y = 2\n\n  z = 3\n'
   const subclass = 'class B(A):\n\n  x = 1\n'

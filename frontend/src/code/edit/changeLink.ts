@@ -8,6 +8,7 @@
  *
  * backend/workbench/originals keeps every version of the built-in originals, and origins.ts fetches the one that a patch needs.
  */
+import { MAX_LINK, TOO_LONG } from '../../util/linkLength'
 import { applyPatch, makePatch, type Hunk } from './patch'
 
 const PREFIX = 'c1.'
@@ -21,6 +22,8 @@ const SHORT_BYTES = 700
 const PIECE_BYTES = 1024
 
 const RUN = /^s\d{1,9}\.[\w-]+$/
+const ORIGIN = /^\w[\w:.-]{0,119}$/
+const FILE = /^\w[\w.-]{0,119}\.py$/
 
 export interface ChangedCode {
   /** What it was made from: a protocol's name, the template or an exercise. */
@@ -68,6 +71,9 @@ const toBase64 = (bytes: Uint8Array): string =>
 const fromBase64 = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0))
 
+/** Whether `inflate` accepts this packet. JSON needs six bytes for a control character. */
+const fits = (packet: object): boolean => bytesOf(JSON.stringify(packet)).length <= MAX_BYTES
+
 async function deflate(packet: object): Promise<Uint8Array> {
   const stream = new Blob([JSON.stringify(packet)]).stream().pipeThrough(new CompressionStream('deflate-raw'))
   return new Uint8Array(await new Response(stream).arrayBuffer())
@@ -100,19 +106,27 @@ async function inflate(body: Uint8Array<ArrayBuffer>): Promise<string> {
 export async function encodeChange(code: ChangedCode, original: string | null, run: string): Promise<string> {
   if (code.text.length > MAX_TEXT) throw tooBig()
   if (!RUN.test(run)) throw new LinkError('This run has no link. Run the code again')
+  if (!ORIGIN.test(code.origin) || !FILE.test(code.file))
+    throw new LinkError(
+      `A link cannot hold the name “${FILE.test(code.file) ? code.origin : code.file}”. ` +
+        'Use at most 120 letters from A to Z, digits, - and _, or send the file instead',
+    )
   const names = { o: code.origin, f: code.file }
+  if (!fits({ ...names, t: code.text })) throw tooBig()
   let body = await deflate({ ...names, t: code.text })
   if (original !== null && body.length > SHORT_BYTES) {
     const patch = makePatch(original, code.text)
     const packet = { ...names, p: patch, h: checksum(original) }
-    const fits = patch.length <= MAX_HUNKS && bytesOf(JSON.stringify(packet)).length <= MAX_BYTES
-    const patched = fits ? await deflate(packet) : body
+    const isUsable = patch.length <= MAX_HUNKS && fits(packet) && applyPatch(original, patch) === code.text
+    const patched = isUsable ? await deflate(packet) : body
     if (patched.length < body.length) body = patched
   }
   const data = new Uint8Array(body.length + 4)
   data.set(body)
   new DataView(data.buffer).setUint32(body.length, crc32(body, bytesOf(run)))
-  return `${PREFIX}${toBase64(data)}.${run}`
+  const fragment = `${PREFIX}${toBase64(data)}.${run}`
+  if (fragment.length > MAX_LINK) throw new LinkError(TOO_LONG)
+  return fragment
 }
 
 const isHunk = (value: unknown): value is Hunk =>
@@ -131,8 +145,8 @@ export async function decodeChange(fragment: string): Promise<Change> {
     if (!RUN.test(run) || toBase64(data) !== payload) throw damaged()
     if (new DataView(data.buffer).getUint32(body.length) !== crc32(body, bytesOf(run))) throw damaged()
     const { o, f, t, p, h } = JSON.parse(await inflate(body)) as Record<string, unknown>
-    if (typeof o !== 'string' || !/^\w[\w:.-]{0,119}$/.test(o)) throw damaged()
-    if (typeof f !== 'string' || !/^\w[\w.-]{0,119}\.py$/.test(f)) throw damaged()
+    if (typeof o !== 'string' || !ORIGIN.test(o)) throw damaged()
+    if (typeof f !== 'string' || !FILE.test(f)) throw damaged()
     if (typeof t === 'string') return { origin: o, file: f, run, text: t }
     if (!Array.isArray(p) || p.length > MAX_HUNKS || !p.every(isHunk) || typeof h !== 'number')
       throw damaged()

@@ -199,8 +199,10 @@ def test_requesting_a_share_link_encodes_the_shown_time_without_advancing_the_ru
         assert (shared.end_s, shared.digest) == (2, digest())
         assert [event.do for event in shared.scenario.events] == ["subscribe", "fail-node"]
 
-        owner.send(type="step", what="event")
-        owner.until(lambda m: kind(m) == "run" and m["t"] > 2)
+        for _ in range(100):  # until only the first of two neighbours has received a broadcast
+            owner.send(type="step", what="event")
+            if link().digest is None:
+                break
         before = digest()
         assert link().digest is None
         assert digest() == before
