@@ -325,7 +325,7 @@ export class Result {
 
   private async fetchDots(): Promise<void> {
     const metric = this.view?.metric
-    if (!metric || !this.job?.done) return this.selectWorst()
+    if (!metric || !this.progress.done) return this.selectWorst()
     const limit = this.wantedDots
     const dots = await sweepsApi.dots(this.id, metric, limit)
     if (this.closed || metric !== this.view?.metric || limit !== this.wantedDots) return
@@ -336,9 +336,9 @@ export class Result {
   }
 
   private decide(): Promise<void> {
-    // Finished and kept runs give verdicts before they are in a summary.
-    const { done = 0, kept_runs = 0 } = this.job ?? {}
-    return this.decisions.ask(done + kept_runs ? this.goal : null, this.summaryVersion + done)
+    // Finished runs give verdicts before they are in a summary.
+    const { done } = this.progress
+    return this.decisions.ask(done ? this.goal : null, this.summaryVersion + done)
   }
 
   /** Shows another goal, and its metric in the charts. Only this visitor's address changes. */
