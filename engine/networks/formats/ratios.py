@@ -89,7 +89,8 @@ def may_be_directed(table: Table) -> bool:
 def ratios_in(table: Table, used: Columns) -> list[float | None]:
     """Return the delivery ratio of each row: 1 without such columns, and None if the ratio is unknown.
 
-    Raises ScenarioError.
+    A mark such as `NA` may also say that a pair has no link. It is unknown by default, but 0 in a column to which the
+    user gave the role `pdr`, so that the two readings differ and the user is asked. Raises ScenarioError.
 
     >>> ratios_in(table("source,target,pdr", "a,b,90%", "b,c,"), {"pdr": 2})
     [0.9, None]
@@ -105,7 +106,8 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     for row, cell, *shares in zip(table.rows, pdr_cells, *factors, strict=True):
         if not _is_valid_ratio(cell, shares) or _has_unclear_scale(table, used, cell):
             raise _not_a_ratio(table, row)
-        is_unknown = cell in MISSING or row.line in unknown_lines
+        # `table.columns` has the role `pdr` only if the user assigned it.
+        is_unknown = not cell or (cell in MISSING and "pdr" not in table.columns) or row.line in unknown_lines
         # If an earlier factor, such as a state of `down`, is 0, the ratio is 0 even though the last factor is unknown.
         ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))
     return ratios

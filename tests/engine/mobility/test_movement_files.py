@@ -51,6 +51,11 @@ def test_nodes_in_a_cooja_movement_file_jump_between_positions_instead_of_glidin
     assert places("0 0.0 0 0\n1 0.0 25 0\n1 40.0 400 0\n", 0, 39.9, 40, 99) == [(25, 0)] * 2 + [(400, 0)] * 2
 
 
+def test_an_invalid_id_in_a_movement_table_is_refused_with_its_line():
+    with pytest.raises(ScenarioError, match="line 3: id empty"):
+        open_file(b"time,id,x,y\n0,a,0,0\n0,,5,5\n9,a,9,9\n", "walk.csv")
+
+
 def test_a_cooja_mote_stays_at_its_initial_position_until_its_first_movement():
     assert places("1 40 400 7\n", 0, 39.9, 40) == [(20, 0), (20, 0), (400, 7)]
 

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import chain, compress, pairwise
+from math import inf
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
@@ -190,15 +191,24 @@ def _read_sightings(content: Content) -> NetworkFile:
 
 
 def _reported(rows: _Rows, times: list[float]) -> dict[int, _Change]:
-    """Return the change that each row reports, by the row's index. Without a state, an empty ratio changes nothing."""
+    """Return the change that each row reports, by the row's index.
+
+    An empty ratio changes nothing, unless the row has a state, or is the first sign of its link. It is then lossless.
+    """
     ratios: Sequence[float | None] = (
         rows.ratios() if "state" in rows.columns else ratios_in(rows.table, rows.columns)
     )
-    if unreported := ratios.count(None):
-        rows.recording.draft.notes.append(
-            f"rows whose delivery ratio is empty change no link: {unreported:,}"
-        )
-    return {k: (times[k], *rows.ends[k], ratio) for k, ratio in enumerate(ratios) if ratio is not None}
+    changes = {k: (times[k], *rows.ends[k], ratio) for k, ratio in enumerate(ratios) if ratio is not None}
+    if unreported := len(ratios) - len(changes):
+        note = "rows whose delivery ratio is empty keep the link's last ratio, or else count as lossless"
+        rows.recording.draft.notes.append(f"{note}: {unreported:,}")
+        measured_since = {(a, b): t for t, a, b, _ in sorted(changes.values(), reverse=True)}
+        for k, (t, ends) in enumerate(zip(times, rows.ends, strict=True)):
+            # A direction that is never measured follows its reverse.
+            since = measured_since.get(ends, -inf if ends[::-1] in measured_since else inf)
+            if t < since:
+                changes[k] = (t, *ends, 1.0)
+    return changes
 
 
 def _as_k7_trace(rows: _Rows, changes: dict[int, _Change]) -> NetworkFile:

@@ -23,7 +23,7 @@ from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_TRACE_S
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.clock_changes import check_clock
-from engine.networks.formats.dates import date_in
+from engine.networks.formats.dates import cause_of_refusal, date_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.moments import Moments
@@ -151,7 +151,9 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
         where, ratio, rssi = f"{content.name}, line {row.line}", row.ratio.strip(), row.rssi.strip()
         if (t := date_in(row.datetime.strip())) is None:
             allowed = "a date and a time such as 2018-01-11T16:32:22"
-            raise ScenarioError(where, row.datetime[:60], allowed, "not a time")
+            raise ScenarioError(
+                where, row.datetime[:60], allowed, f"not a time{cause_of_refusal(row.datetime.strip())}"
+            )
         if not is_number(ratio) or not 0 <= float(ratio) <= 1:
             raise ScenarioError(where, ratio[:60], "a pdr from 0 to 1", "not a delivery ratio")
         ends = (_node(row.source), _node(row.target))

@@ -170,7 +170,7 @@ def pairs_with_states(r):
             ("valid", 1, 0),
             ("broken", "no", "yes"),
             ("empfangen", 97, 0),
-            ("pdr", 0.9, 0),
+            ("pdr", 0.9, "NA"),
             ("loss (%)", 5, 100),
         ]
     )

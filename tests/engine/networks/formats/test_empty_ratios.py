@@ -9,7 +9,6 @@ def read(text, columns=""):
     return open_file(text.encode(), "links.csv", columns=columns.split()).network.topology
 
 
-@pytest.mark.parametrize("empty", ["", "NA", "-"])
 @pytest.mark.parametrize(
     ("title", "columns", "cells"),
     [
@@ -20,8 +19,8 @@ def read(text, columns=""):
         ("score", "source target pdr", (0.9, 0.6)),
     ],
 )
-def test_a_link_without_a_ratio_stays(title, columns, cells, empty):
-    found = read(f"source,target,{title}\na,b,{cells[0]}\nb,c,{empty}\nc,d,{cells[1]}\n", columns)
+def test_a_link_without_a_ratio_stays(title, columns, cells):
+    found = read(f"source,target,{title}\na,b,{cells[0]}\nb,c,\nc,d,{cells[1]}\n", columns)
     assert found.links == (("a", "b"), ("b", "c"), ("c", "d"))
     assert found.quality == ((0.9, 0.9), (0, 0), (0.6, 0.6))
 
@@ -32,6 +31,11 @@ def test_a_link_without_a_ratio_stays(title, columns, cells, empty):
 def test_a_link_of_a_trace_keeps_its_ratio_until_another_is_reported(title, columns):
     found = read(f"time,source,target,{title}\n0,a,b,0.5\n10,a,b,\n20,a,b,{int(title == 'loss')}\n", columns)
     assert found.trace.ratios == (((0, 0.5, 0.5), (20, 0, 0)),)
+
+
+def test_a_link_of_a_trace_is_lossless_until_its_first_ratio():
+    found = read("time,source,target,pdr\n0,a,b,\n0,b,c,\n10,a,b,0.5\n")
+    assert found.trace.ratios == (((0, 1, 1), (10, 0.5, 0.5)), ((0, 1, 1),))
 
 
 def test_a_contact_without_a_ratio_is_lossless():
