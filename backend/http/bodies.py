@@ -9,7 +9,7 @@ from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 from backend.catalogue.run_problems import WarningDetail
 from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES, MAX_TIME_S
-from engine.networks.geo_origin import GeoOrigin
+from engine.networks.geo_origin import AnyOrigin
 from engine.scenario.share_link import MAX_FRAGMENT, Question
 
 Fragment = Annotated[
@@ -208,8 +208,8 @@ class MovementFile(Asked):
         description="the node ids of the network; node k of the file is the k-th id; without ids "
         "the file defines its own network",
     )
-    origin: GeoOrigin | None = Field(
-        None, description="the `origin` of the network's topology, around which degrees are projected"
+    origin: AnyOrigin = Field(
+        None, description="the `origin` of the network's topology, from which positions are counted"
     )
 
     @model_validator(mode="after")

@@ -18,7 +18,7 @@ from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.choice import by_extension, chosen_readings, settled
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.formats.guessed_roles import offering_columns
-from engine.networks.geo_origin import GeoOrigin
+from engine.networks.geo_origin import AnyOrigin
 
 FORMATS: tuple[Format, ...] = (NS2, COOJA, BONNMOTION, BONNMOTION_3D, TABLE)
 
@@ -33,11 +33,11 @@ def read_movements(
     columns: Sequence[str] = (),
     sheet: str = "",
     header: int | None = None,
-    origin: GeoOrigin | None = None,
+    origin: AnyOrigin = None,
 ) -> MovementFile:
     """Return the movements in a file. `nodes` are the ids of the network whose nodes move.
 
-    `origin` is the network's geographic origin. `format`, `columns`, `sheet` and `header` are the user's options.
+    `origin` is the network's origin. `format`, `columns`, `sheet` and `header` are the user's options.
 
     Raises: ScenarioError naming the line, the value and the remedy; UnclearFormat if no format fits, or several do.
     """

@@ -1769,8 +1769,8 @@ export interface MovementFile {
   header?: number | null;
   /** the node ids of the network; node k of the file is the k-th id; without ids the file defines its own network */
   nodes?: string[] | null;
-  /** the `origin` of the network's topology, around which degrees are projected */
-  origin?: GeoOrigin | null;
+  /** the `origin` of the network's topology, from which positions are counted */
+  origin?: GeoOrigin | ProjectedOrigin | null;
 }
 
 /** A neighbour that a fact names. */
@@ -2219,6 +2219,14 @@ export interface Problem {
   kind?: 'plug-in' | 'no-such-publication' | null;
   /** only if `find` has found nothing */
   searched?: Searched | null;
+}
+
+/** The point at x = 0, y = 0 in the coordinates of a projected map, such as UTM. */
+export interface ProjectedOrigin {
+  /** what is added to a node's x to get its true coordinate */
+  x: number;
+  /** the same for y */
+  y: number;
 }
 
 /** A kind of fault or change that a protocol guarantees to cope with. After it, and a settling time, each publication reaches each connected subscriber exactly once, and no other node. */

@@ -290,7 +290,7 @@ export const SHAPES = {
 
   More: {"type": {"is": ["more"]}},
 
-  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
+  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "ProjectedOrigin", "null"]}},
 
   NamedNeighbour: {"node": "number", "name": "string"},
 
@@ -367,6 +367,8 @@ export const SHAPES = {
   Printed: {"line": "number", "text": "string"},
 
   Problem: {"path": "string", "value": "string", "allowed": "string", "message": "string", "kind": {"any": ["undefined", {"any": [{"is": ["plug-in", "no-such-publication"]}, "null"]}]}, "searched": {"any": ["undefined", {"any": ["Searched", "null"]}]}},
+
+  ProjectedOrigin: {"x": "number", "y": "number"},
 
   Promise: {},
 

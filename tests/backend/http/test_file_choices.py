@@ -141,6 +141,15 @@ def test_movements_in_degrees_are_projected_around_the_origin_of_the_network(ser
     assert paths == {"west": [[0, topology["nodes"][0]["x"], 0], [9, 0, 0]]}
 
 
+def test_movements_in_utm_count_from_the_origin_of_the_network(server):
+    sites = "id,x,y\nwest,465210,5247130\neast,465330,5247190\n"
+    topology = server.http.post("/api/networks", content=sites).json()["topology"]
+    track = "time,id,x,y\n0,west,465210,5247130\n9,west,465200,5247150\n"
+    body = {"text": track, "nodes": ["west", "east"], "origin": topology["origin"]}
+    paths = server.http.post("/api/mobility", json=body).json()["mobility"]["paths"]
+    assert paths == {"west": [[0, 0, 0], [9, -10, 20]]}
+
+
 @pytest.mark.parametrize(
     ("columns", "roles"),
     [

@@ -3,7 +3,7 @@ import { untrack } from 'svelte'
 import { mobilityOf, suggestSpeed, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
-import type { GeoOrigin } from '../../wire/messages.gen'
+import type { GeoOrigin, ProjectedOrigin } from '../../wire/messages.gen'
 import { allValid, withoutEmpty } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
 import type { NetworkChoice } from '../network/networkChoice.svelte'
@@ -17,7 +17,10 @@ export class MobilityChoice {
   readonly file = new MovementFile(() => {
     const topology = run.scenario?.topology
     const canMove = run.world.z !== null || topology?.['unit']
-    return { ids: canMove ? run.world.ids : [], origin: (topology?.['origin'] ?? null) as GeoOrigin | null }
+    return {
+      ids: canMove ? run.world.ids : [],
+      origin: (topology?.['origin'] ?? null) as GeoOrigin | ProjectedOrigin | null,
+    }
   })
 
   constructor(

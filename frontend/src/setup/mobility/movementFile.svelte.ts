@@ -1,7 +1,7 @@
 /** Reads a file of recorded movements, either for the nodes of the current network or as a network of its own. */
 import { api, asProblem } from '../../wire/api'
 import type { FileChoice } from '../../wire/api'
-import type { GeoOrigin, Problem, UploadedNetwork } from '../../wire/messages.gen'
+import type { GeoOrigin, Problem, ProjectedOrigin, UploadedNetwork } from '../../wire/messages.gen'
 import { withoutSecrets } from '../../wire/secrets'
 import { FileReading } from '../../state/fileReading.svelte'
 import { movesUntil } from '../../run/mobility'
@@ -13,7 +13,7 @@ import { withoutExtension } from '../network/fileNetwork.svelte'
 /** `ids`: none if the nodes cannot move. `origin`: where the network is on the Earth. */
 interface PresentNetwork {
   ids: readonly string[]
-  origin: GeoOrigin | null
+  origin: GeoOrigin | ProjectedOrigin | null
 }
 
 export class MovementFile {
