@@ -243,13 +243,14 @@ def test_every_branch_agrees_with_a_plain_model_across_restarts(new_machine):
     run_state_machine_as_test(new_machine, settings=settings(max_examples=20, stateful_step_count=25))
 
 
+@pytest.mark.slow
 def test_restored_branches_that_differ_only_in_their_first_command_stay_apart(machine):
     for first in "pfs":
-        machine.branch(0.5, first, "sp")
+        machine.branch(0, None, first + "sp")
         machine.rename(first)
     for _ in range(2):
         machine.store_and_restore(snapshot=True)
-        for _ in range(2):
+        for _ in machine.listed():
             machine.switch(0)
             check(machine)
 
