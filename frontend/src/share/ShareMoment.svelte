@@ -12,6 +12,7 @@
   import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'
+  import { MAX_LINK, TOO_LONG } from '../util/linkLength'
   import { publicPath } from '../util/rootPath'
   import { expectAudience } from '../state/audience.svelte'
   import { opening } from '../state/open.svelte'
@@ -88,7 +89,9 @@
     if (!whole) return
     const text = question
     const made = await api.moment(whole.fragment, text)
-    const shortened = short && (await api.shorten(made.fragment))
+    const isTooLong = made.length > MAX_LINK
+    if (isTooLong && inPage) throw new Error(TOO_LONG)
+    const shortened = short || isTooLong ? await api.shorten(made.fragment) : null
     if (text === question) [moment, short, asked] = [made, shortened, text]
   }
 
