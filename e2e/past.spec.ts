@@ -109,6 +109,30 @@ test(
   },
 )
 
+test('the list of all branches reaches the oldest branch, and deletes the unnamed ones @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  await grown(page)
+  let { t } = await hold(page)
+  for (let k = 0; k < 5; k++) {
+    await page.keyboard.press('Shift+L')
+    await page.waitForFunction((time) => window.ringcast.digestAt > time + 0.99, t)
+    await runCommand(page, 'Corrupt every variable')
+    await runCommand(page, 'Undo')
+    await expect(page.getByText(`${k + 1} other branch`)).toBeVisible()
+    ;({ t } = await moment(page))
+  }
+  await openTimeline(page)
+  await page.getByRole('button', { name: 'All 5 other branches' }).click()
+  const all = page.getByRole('list', { name: 'All branches' }).getByRole('listitem')
+  await expect(all).toHaveCount(5)
+  await all.last().getByRole('button', { name: 'Switch' }).click()
+  await page.waitForFunction((time) => Math.abs(window.ringcast.t - time) < 0.01, t - 4)
+  await page.getByRole('button', { name: 'Delete 4 unnamed branches' }).click()
+  await expect(page.getByRole('list', { name: 'Branches' })).toHaveCount(0)
+})
+
 test('the keyboard alone seeks back and forward, undoes and redoes @slow @covers:views', async ({ page }) => {
   await openMesh(page)
   await grown(page)

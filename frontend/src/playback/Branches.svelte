@@ -1,13 +1,13 @@
-<!-- Shows the other branches of the run below the overview. Each branch starts at the time at which it diverges. -->
+<!-- Shows the latest other branches of the run below the overview. Each branch starts at the time at which it diverges. -->
 <script lang="ts">
-  import { momentText, plural } from '../util/format'
+  import { momentText } from '../util/format'
   import { notices } from '../state/notices.svelte'
-  import { asEvent } from '../run/scenario'
-  import { titleWithNouns } from '../run/commands'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import type { Branch, Difference } from '../wire/messages.gen'
+  import type { Branch } from '../wire/messages.gen'
   import Popover from '../ui/Popover.svelte'
+  import BranchList from './BranchList.svelte'
+  import { inWords, nameOf, reached } from './branchWords'
 
   /** The overview's width in px, and the virtual seconds that it shows. */
   let { overview }: { overview: { width: number; seconds: number } } = $props()
@@ -16,29 +16,10 @@
 
   const ROW = 25
   const MOST = 3
-  const shown = $derived(session.branches.others.slice(-MOST))
-
-  /** Returns the descriptions of the commands that only one branch has. */
-  const titles = ({ events }: Difference): string[] =>
-    events.map((event) => titleWithNouns(asEvent(event), (id) => run.name(id)))
-
-  /** Returns the name of a branch, or a name made from its first differing command. */
-  function nameOf({ name, only_there, only_here, leaves }: Branch): string {
-    if (name) return name
-    const [there] = titles(only_there)
-    if (there) return there
-    const [here] = titles(only_here)
-    return here ? `Without “${here}”` : `Continued from ${momentText(leaves)}`
-  }
-
-  function inWords(difference: Difference): string {
-    const more = difference.more ? `, and ${plural(difference.more, 'more command')}` : ''
-    return titles(difference).join(', ') + more || 'nothing'
-  }
-
-  /** Returns how many reachable subscribers the branch's last publication reached, such as "3 of 4 reachable". */
-  const reached = ({ expected, reached: got }: Branch): string =>
-    expected ? `${got} of ${expected} reachable` : ''
+  const all = $derived(session.branches.others)
+  /** With more branches than rows, the last row opens the list of all branches. */
+  const hasList = $derived(all.length > MOST)
+  const shown = $derived(all.slice(hasList ? 1 - MOST : 0))
 
   async function switchTo(branch: Branch): Promise<void> {
     const outcome = await session.switchTo(branch.id)
@@ -116,6 +97,14 @@
     {/each}
   </ul>
 {/if}
+{#if hasList}
+  <div class="name all">
+    <Popover label="All branches" side="above" width={380} buttonClass="branch" floats>
+      {#snippet button()}All {all.length} other branches{/snippet}
+      <BranchList onswitch={(branch) => void switchTo(branch)} />
+    </Popover>
+  </div>
+{/if}
 
 <style>
   .branches {
@@ -145,6 +134,9 @@
   .name {
     position: absolute;
     height: 24px;
+  }
+  .name.all {
+    position: static;
   }
   .name :global(.branch) {
     display: flex;
