@@ -17,7 +17,7 @@ def with_relative_moves(document: dict[str, Any]) -> dict[str, Any]:
 
     >>> origin = {"x": 465_000, "y": 5_247_000}
     >>> with_relative_moves({"topology": {"origin": origin}, "events": [{"x": 465_010, "y": 5_247_020}]})["events"]
-    [{'x': 10, 'y': 20}]
+    [{'x': 10.0, 'y': 20.0}]
     """
     match document:
         case {"topology": {"origin": {"x": _} as fields}}:
