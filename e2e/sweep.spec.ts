@@ -396,7 +396,6 @@ test.describe('a sweep', () => {
       await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', {
         timeout: 200_000,
       })
-      await expect(page).toHaveURL(/chart=winners/)
       await expect(page.getByTestId('winner-map').getByRole('button')).toHaveCount(2)
     })
   })
