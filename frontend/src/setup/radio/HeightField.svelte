@@ -12,6 +12,8 @@
   import type { Preflight } from '../preflight.svelte'
   import { HEIGHT } from './antennaHeight'
 
+  const ID = 'radio-antenna_height_m'
+
   let { draft, preflight }: { draft: Draft; preflight: Preflight } = $props()
   const { radio } = $derived(draft)
 
@@ -22,11 +24,16 @@
     if (!draft.changed.length) links = run.world.directLinks ?? null
     else if (!preflight.pending) links = preflight.verdict?.direct_links ?? null
   })
+
+  /** Shows the count of a typed height, for which a warning in the footer may leave a phone too little room. */
+  function keepInView(count: HTMLElement): void {
+    if (links && document.activeElement?.id === ID) count.scrollIntoView({ block: 'nearest' })
+  }
 </script>
 
 {#if radio.asksHeight}
   <NumberField
-    id="radio-antenna_height_m"
+    id={ID}
     label={titleOf('antenna_height_m').title}
     unit="m"
     help="Of all nodes"
@@ -35,7 +42,13 @@
   />
 {/if}
 {#if links}
-  <div class="direct-links" role="status" aria-busy={preflight.pending} data-testid="direct-links">
+  <div
+    class="direct-links"
+    role="status"
+    aria-busy={preflight.pending}
+    data-testid="direct-links"
+    {@attach keepInView}
+  >
     {#if links.lacks_many}<Warning text={links.note} />{:else}<p class="help">{links.note}</p>{/if}
   </div>
 {/if}
