@@ -76,9 +76,10 @@ STDLIB_LEFT_OUT = (
     "urllib/robotparser", "zipapp",
 )  # fmt: skip
 ENCODINGS = re.compile(
-    r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|cp932|cp949|gb18030|idna|latin_1|punycode|utf)"
+    r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|idna|latin_1|punycode|utf"
+    r"|cp037|cp932|cp949|euc_|gb|hz|iso2022|shift_jis)"
 )
-"""Those that no file in use has."""
+"""Those that no file in use has. chardet needs the second line, even for the encodings that it is told to rule out."""
 DOCUMENTED = ("_pyodide/", "pyodide/")
 """Pyodide reads its own documentation while it starts."""
 ANSWERS = (
