@@ -72,7 +72,10 @@ def _positions(
 
     The rules are those for files. Remarks go to `notes`. Raises: ScenarioError
     """
-    positions = [_coordinates(pos, f"{path}.nodes[{label!r}].pos") for label, pos in graph.nodes(data="pos")]
+    positions = [
+        _coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")
+        for label, data in graph.nodes(data=True)
+    ]
     placed = [position for position in positions if position]
     points = [(position["x"], position["y"]) for position in placed]
     may_be_degrees = points and OWN_UNIT not in graph.graph

@@ -35,7 +35,8 @@ def _graph(network: Network) -> nx.Graph[str]:
     import networkx as nx
 
     topology, origin = to_explicit(network), network.origin
-    graph: nx.Graph[str] = nx.Graph(**{OWN_UNIT: own_unit(network)}, **graph_attributes(topology))
+    graph: nx.Graph[str] = nx.Graph()
+    graph.graph.update({OWN_UNIT: own_unit(network)} | graph_attributes(topology))
     for node, (x, y) in zip(topology.nodes, network.true_points(), strict=True):
         values = {"x": x, "y": y} | node.model_dump(include={"z", *OWN_KEYS}, exclude_none=True)
         if isinstance(origin, GeoOrigin) and not origin.globe:

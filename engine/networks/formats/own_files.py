@@ -104,7 +104,7 @@ class OwnValues:
             return listed
         # The edges count, because somebody may have edited them, or the positions, in another program.
         if listed.unit == "m" and not (listed.quality or listed.trace or listed.snr or listed.rssi):
-            ranged = document | {"range_m": range_m, "links": [], "unit": None}
+            ranged: dict[str, Any] = document | {"range_m": range_m, "links": [], "unit": None}
             by_range: Explicit = load_part(Explicit, ranged, what)
             if by_range.build().links == listed.build().links:
                 return by_range
