@@ -51,7 +51,11 @@ def _earlier_rows(folder: Folder, sweep: Sweep, names: Sequence[str], read: Read
         places = pc.index_in(table["point"], pa.array(first_rows.keys(), pa.int64()))
         columns = dict(zip(names, table.filter(places.is_valid()).columns, strict=True))
         for column in renewed:
-            values = pa.array([row[column] for row in first_rows.values()], parquet.TYPES[rows.columns[column]])
+            values = pa.array(
+                [row[column] for row in first_rows.values()], parquet.TYPES[rows.columns[column]]
+            )
             columns[column] = values.take(places.drop_null())
         repetition = pc.subtract(columns["seed"], sweep.first_seed)
-        yield pa.table(columns | {"run": pc.add(pc.multiply(columns["point"], sweep.repetitions), repetition)})
+        yield pa.table(
+            columns | {"run": pc.add(pc.multiply(columns["point"], sweep.repetitions), repetition)}
+        )

@@ -35,7 +35,9 @@ class LimitedPlayer:
         try:
             return self.call(_row, run)
         except MemoryError:
-            error = f"{NO_MEMORY}: this server allows {self._mb:,g} MB; take a smaller network or a shorter run"
+            error = (
+                f"{NO_MEMORY}: this server allows {self._mb:,g} MB; take a smaller network or a shorter run"
+            )
             return Rows(self._sweep).of(run, NO_RESULT | {"error": error})
 
     def call[T](self, function: Callable[..., T], *arguments: Any) -> T:
