@@ -12,7 +12,7 @@ from itertools import pairwise, takewhile
 from types import CodeType, FunctionType, ModuleType
 from typing import Any, NamedTuple
 
-from engine.core.author_code.newer_types import LazyImport
+from engine.core.newer_types import LazyImport
 
 _GLOBAL_READS = ("LOAD_GLOBAL", "LOAD_NAME")
 _ATTRIBUTE_READS = ("LOAD_ATTR", "LOAD_SUPER_ATTR")

@@ -11,7 +11,7 @@ from math import isfinite
 from types import FunctionType, MethodType
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES
+from engine.core.newer_types import DICTIONARIES
 
 MOST_LETTERS = 200
 DEEPEST = 5

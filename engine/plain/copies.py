@@ -14,7 +14,7 @@ from itertools import chain
 from types import NoneType
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES
+from engine.core.newer_types import DICTIONARIES
 from engine.plain.values import NodeId, Publication
 
 _IMMUTABLE = frozenset((NoneType, bool, int, float, str, bytes, timedelta, NodeId, Publication))

@@ -32,9 +32,9 @@ from typing import (
 )
 
 from engine.core.author_code.annotations import filled_in, type_variables
-from engine.core.author_code.newer_types import FrozenDict
 from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
+from engine.core.newer_types import FrozenDict
 from engine.core.trace import UNTRACED
 from engine.plain.copies import new_dataclass
 from engine.plain.set_views import SetView

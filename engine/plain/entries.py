@@ -19,7 +19,7 @@ from enum import Enum
 from types import BuiltinMethodType, FunctionType, MemberDescriptorType, MethodType, ModuleType
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES
+from engine.core.newer_types import DICTIONARIES
 from engine.plain.node_random import NodeRandom
 from engine.plain.protocol import Protocol, Recipients, Timer
 from engine.plain.values import Publication

@@ -8,7 +8,7 @@ from functools import lru_cache, partial
 from types import FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES
+from engine.core.newer_types import DICTIONARIES
 from engine.plain.protocol import Protocol, Recipients, Timer
 from engine.plain.values import Publication
 

@@ -10,10 +10,10 @@ from types import FunctionType
 from typing import Any
 
 from engine.core.author_code.annotations import annotations_of, hints_from, signature_of
-from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.contents import Packed, without_hops
 from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
+from engine.core.newer_types import DICTIONARIES
 from engine.core.rng import Stream
 from engine.core.trace import UNTRACED
 from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer

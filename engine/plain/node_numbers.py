@@ -22,7 +22,7 @@ from types import FunctionType
 from typing import Any
 
 from engine.core.author_code.code_warnings import warn_at
-from engine.core.author_code.newer_types import DICTIONARIES
+from engine.core.newer_types import DICTIONARIES
 from engine.core.source import names as names_in_code
 from engine.plain.values import NodeId
 

@@ -8,7 +8,7 @@ from functools import cached_property, partial
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES, Sentinel
+from engine.core.newer_types import DICTIONARIES, Sentinel
 from engine.core.source import (
     Access,
     attribute_accesses,

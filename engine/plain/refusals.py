@@ -6,9 +6,9 @@ from collections.abc import Iterator, MappingView
 from contextlib import suppress
 from typing import Any
 
-from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.author_code.numbers import numpy_bases
 from engine.core.errors import ProtocolBug
+from engine.core.newer_types import DICTIONARIES
 from engine.plain.encoding import CannotSend, Types, Unfit
 from engine.plain.values import Publication
 

@@ -16,8 +16,8 @@ from operator import is_
 from typing import Any
 from weakref import WeakValueDictionary, finalize
 
-from engine.core.author_code.newer_types import DICTIONARIES, FrozenDict
 from engine.core.author_code.simulating import RunScope, current_scope
+from engine.core.newer_types import DICTIONARIES, FrozenDict
 from engine.plain.sets import CHANGES, SortedFrozenSet, SortedSet, sorted_kind
 
 _DEEPEST_CONSTANT = 4

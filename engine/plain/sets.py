@@ -12,9 +12,9 @@ from datetime import timedelta
 from enum import Enum
 from typing import Any, NoReturn
 
-from engine.core.author_code.newer_types import FrozenDict, Sentinel
 from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
+from engine.core.newer_types import FrozenDict, Sentinel
 from engine.plain.values import NodeId
 
 _NUMBERS = {int, NodeId, bool}

@@ -9,8 +9,8 @@ from types import FunctionType
 from typing import Any
 
 from engine.core.author_code.annotations import signature_of
-from engine.core.author_code.newer_types import DICTIONARIES
 from engine.core.declare import Count, Mean
+from engine.core.newer_types import DICTIONARIES
 from engine.core.profile import Profile
 from engine.core.promises import Promises
 from engine.core.source import global_names

@@ -22,9 +22,9 @@ from types import CodeType, FunctionType, ModuleType
 from typing import Any, cast
 
 from engine.core.author_code.annotations import annotations_of
-from engine.core.author_code.newer_types import DICTIONARIES, LazyImport
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.core.newer_types import DICTIONARIES, LazyImport
 from engine.core.origin import Origin
 from engine.core.source import global_names, resolve_imports
 from engine.plain import own_modules

@@ -11,7 +11,7 @@ from functools import partial
 from types import FunctionType
 from typing import Any, NewType, NoDefault, ParamSpec, TypeAliasType, TypeVar, TypeVarTuple
 
-from engine.core.author_code.newer_types import Sentinel
+from engine.core.newer_types import Sentinel
 
 _STARS = {TypeVar: "", TypeVarTuple: "*", ParamSpec: "**"}
 _OPTIONS = ("bound", "covariant", "contravariant", "infer_variance", "default")
