@@ -237,6 +237,9 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
         is_pasted = table.divider == "\t" and all(cell.lstrip("+-")[1:2] == mark for _, cell in marked)
         if (table.divider, mark) == (";", ".") or is_pasted:  # 950 beside 1.050, as from a spreadsheet
             is_suspect |= max((len(cell) for _, cell in cells if cell.isdigit()), default=0) == 3
+        # A northing such as 5,247,130 shows that the mark separates thousands, perhaps also in the easting 465,210.
+        is_suspect |= any(cell.count(mark) > 1 for _, cell in marked)
+        marked = [(row, cell) for row, cell in marked if cell.count(mark) == 1]
         if marked and is_suspect and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"

@@ -71,6 +71,13 @@ def test_local_coordinates_stay_as_they_are(rows):
     assert points(topology) == [tuple(map(float, row.split(",")[1:])) for row in rows.split()]
 
 
+@pytest.mark.parametrize("mark", ",.")
+def test_an_easting_with_a_thousands_separator_is_not_taken_as_a_decimal(mark):
+    text = "id;x;y\na;465_210;5_247_130\nb;465_330;5_247_190\n".replace("_", mark)
+    with pytest.raises(ScenarioError, match="a thousands separator or a decimal separator"):
+        open_file(text.encode())
+
+
 def test_nodes_at_exactly_the_range_stay_linked():
     rows = "".join(f"n{k},465210,{5247130 + 1.2 * k}\n" for k in range(30))
     topology = open_file(f"id,x,y\n{rows}".encode()).network.topology
