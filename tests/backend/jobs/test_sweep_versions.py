@@ -180,12 +180,12 @@ def test_resubmitting_a_sweep_stored_by_a_prerelease_leaves_the_old_folder_liste
 def test_an_old_sweep_folder_without_results_is_stamped_with_the_current_engine_version(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
-    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 9, "engine": ENGINE_VERSION}
+    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 10, "engine": ENGINE_VERSION}
 
 
 @pytest.mark.parametrize(
     ("text", "says"),
-    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 10}', "newer")],
+    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 11}', "newer")],
 )
 def test_a_damaged_or_newer_versions_json_is_an_error(old, text, says):
     old.write("versions.json", text)
