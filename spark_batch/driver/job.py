@@ -248,7 +248,7 @@ class Job:
     def _pack_program(self, sweep: Sweep) -> shipping.Program:
         """Pack the sources and the sweep's compiled code for workers on other machines."""
         self._report_step("packing the program, compiling it where that is new")
-        return tasks.ship(json.dumps(sweep.plain))
+        return tasks.ship(json.dumps(sweep.plain), self._stop_if_cancelled, self._memory_mb)
 
     def _try_runs(
         self, sweep: Sweep, runs: list[int], program: shipping.Program | None, lifeline: str

@@ -5,6 +5,8 @@ import signal
 import subprocess
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
+from types import SimpleNamespace
 
 import psutil
 import pytest
@@ -70,17 +72,26 @@ def test_a_cancel_ends_the_process_that_simulates_a_long_run(session, tmp_path, 
 
 
 @pytest.mark.slow
-def test_a_cancel_ends_the_process_that_compiles_for_other_machines(monkeypatch):
-    monkeypatch.setattr(shipping, "COMPILE", "import threading; threading.Event().wait()")
-    compilers = []
+def test_the_process_that_compiles_for_other_machines_is_limited_and_ends_at_a_cancel(monkeypatch, tmp_path):
+    monkeypatch.setattr(shipping, "COMPILE", "import threading; threading.Event().wait(60)")
+    monkeypatch.setattr("spark_batch.driver.job.check_workers", lambda *_, **__: None)
+    cluster = SimpleNamespace(local=False, is_waiting=False, cancel=lambda tag: None)
+    job = Job(cluster, folder(tmp_path, ring(5, 2)), "packing", memory_mb=300)
 
-    def poll():
-        compilers.extend(x for x in psutil.Process().children() if shipping.COMPILE in x.cmdline())
-        raise Cancelled
+    def compilers():
+        return [
+            x
+            for x in psutil.Process().children()
+            if x.status() != "zombie" and shipping.COMPILE in x.cmdline()
+        ]
 
-    with pytest.raises(Cancelled):
-        shipping.program_for("{}", poll)
-    assert [process.is_running() for process in compilers] == [False]
+    with ThreadPoolExecutor() as pool:
+        playing = pool.submit(job.play)
+        wait_for(compilers, "the compiler to start", 120)
+        (compiler,) = compilers()
+        limit = compiler.cmdline()[-1]
+        job.cancel()
+    assert (type(playing.exception()), limit, compiler.is_running()) == (Cancelled, "300", False)
 
 
 WATCHER = """
