@@ -23,7 +23,7 @@ from backend.jobs.row_statistics import StoredRows
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.columns import AXIS_PREFIX, axis_columns
-from engine.sweeps.damage import checksum
+from engine.sweeps.damage import DamagedFile, checksum
 from engine.sweeps.earlier.definition_warnings import OF_DELIVERIES, format_warning
 from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_written_by
 from engine.sweeps.earlier.stored_metrics import with_stored_metrics
@@ -40,6 +40,8 @@ if TYPE_CHECKING:
     from backend.jobs.parquet import Source
 
 _WRONG_WORST = ("delivery_of_published", "delivery_of_routed", "received", "healed_s")
+MAX_COMPUTED_RUNS = 1_000_000
+"""A stopped sweep with more runs keeps its last summary, because a new summary could exceed a worker's limits."""
 
 
 # --- rows
@@ -183,7 +185,11 @@ def summary_lags(folder: Folder, *, running: bool = False) -> bool:
         return False
     if folder.outdated or extension.earlier_files(folder):
         return True
-    return not running and next(folder.chunks(), None) is not None
+    if running or next(folder.chunks(), None) is None:
+        return False
+    with suppress(DamagedFile):
+        return int((folder.read_summary() or {}).get("runs_done", 0)) <= MAX_COMPUTED_RUNS
+    return True
 
 
 def rows_version(folder: Folder) -> str:

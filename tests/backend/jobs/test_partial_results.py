@@ -8,6 +8,7 @@ from statistics import fmean
 import pytest
 
 import ringcast
+from backend.jobs import earlier
 from backend.jobs.worker_process import Progress
 from engine.sweeps import Folder, load_sweep
 from spark_batch.executor.chunks import play_runs, to_parquet
@@ -71,6 +72,17 @@ def test_a_killed_sweep_shows_the_runs_that_its_last_summary_lacks(own_server, t
     # The statistics follow the runs that a later attempt adds.
     simulate(folder, 3)
     assert server.http.get(f"/api/sweeps/{id}/summary").json()["runs_done"] == 4
+
+
+def test_a_stopped_sweep_that_is_too_large_to_summarise_again_shows_its_last_summary(own_server, monkeypatch):
+    server = own_server()
+    id = post(server, "wait")["id"]
+    wait_for(lambda: job(server, id)["summary_version"], "the first summary")
+    folder = Folder(server.settings.data / "sweeps" / id)
+    server.http.post(f"/api/sweeps/{id}/cancel")
+    simulate(folder, 2)
+    monkeypatch.setattr(earlier, "MAX_COMPUTED_RUNS", 0)
+    assert earlier.current_summary(folder)["runs_done"] == folder.read_summary()["runs_done"] == 1
 
 
 def test_a_grown_sweep_shows_its_earlier_runs_from_the_start(own_server, tmp_path, monkeypatch):
