@@ -47,9 +47,7 @@ class Job(BaseModel):
     reason: str | None = Field(
         None, description="why it failed or was cancelled; while queued, what it waits for"
     )
-    kept_runs: int = Field(
-        default=0, description="runs copied from a smaller sweep, which `done` counts as the job reaches them"
-    )
+    kept_runs: int = Field(default=0, description="runs copied from a smaller sweep, which `done` includes")
     summary_version: int = Field(0, description="increases whenever GET …/summary has changed")
     yours: bool = Field(description="whether this browser owns it, and may cancel, resume and delete it")
     has_own_goal: bool = Field(

@@ -1341,7 +1341,7 @@ export interface Job {
   queue_place: number | null;
   /** why it failed or was cancelled; while queued, what it waits for */
   reason: string | null;
-  /** runs copied from a smaller sweep, which `done` counts as the job reaches them */
+  /** runs copied from a smaller sweep, which `done` includes */
   kept_runs: number;
   /** increases whenever GET …/summary has changed */
   summary_version: number;
