@@ -1,67 +1,38 @@
-"""Refuses times that cannot be compared, because the clock changed for summer time or only some of them have a zone.
+"""Notes times that may not be comparable, because the clock changed for summer time or only some of them have a zone.
 
-Rows may be in any order, so a step back in time proves nothing. It is ambiguous only if it stands out from the other
-steps, and lies within an hour that clocks repeat somewhere. The file does not say where it was recorded, and the
-standalone HTML file has no database of time zones, so the tables below list these hours for all regions together.
+Rows may be in any order and logs have gaps, so a jump proves nothing, and the times are read as they are. A jump gets a
+note if it stands out from the other steps, and happens at night.
 """
 
-from calendar import FRIDAY, SATURDAY, SUNDAY, THURSDAY
 from collections import defaultdict
 from collections.abc import Hashable, Iterator, Sequence
-from datetime import timedelta
 from itertools import groupby, pairwise
 
-from engine.networks.formats.dates import DAY_S, EPOCH, has_zone
+from engine.networks.formats.dates import DAY_S, has_zone
 from engine.networks.formats.moments import Moments
 
 HOUR_S = 3_600
-
-_Hours = tuple[tuple[int, int, int, tuple[int, ...]], ...]
-"""Each entry has a month, the earliest day in it, a day of the week, and the hours of that day."""
-_REPEATED: _Hours = (
-    (10, 25, SUNDAY, (0, 1, 2, 3)),  # Europe, Israel, and North America until 2006
-    (11, 1, SUNDAY, (0, 1)),  # North America
-    (4, 1, SUNDAY, (2,)),  # Australia and New Zealand
-    (4, 1, SATURDAY, (23,)),  # Chile
-    (10, 25, THURSDAY, (23,)),  # Egypt
-    (10, 24, SATURDAY, (23,)),  # Greenland and Lebanon
-)
-_SKIPPED: _Hours = (
-    (3, 25, SUNDAY, (0, 1, 2, 3)),  # Europe and Lebanon
-    (3, 8, SUNDAY, (0, 2)),  # North America
-    (4, 1, SUNDAY, (2,)),  # North America until 2006
-    (10, 1, SUNDAY, (2,)),  # Australia
-    (9, 24, SUNDAY, (2,)),  # New Zealand
-    (9, 2, SUNDAY, (0,)),  # Chile
-    (4, 24, FRIDAY, (0,)),  # Egypt
-    (3, 23, FRIDAY, (2,)),  # Israel
-    (3, 24, SATURDAY, (23,)),  # Greenland
-)
-_OFFSETS = "every time with its date and offset, such as 2024-10-27 02:05:30+01:00"
-_IN_HEADER = 'a column name such as "time (UTC)"'
-_LATEST_S = 2.5e11  # before the year 10000, where `datetime` ends
+_NIGHT = (23, 0, 1, 2, 3)
+"""The hours that clocks repeat or skip."""
 
 
-def check_clock(moments: Moments, series: Sequence[Hashable], has_header: bool = False) -> None:
-    """Raise ScenarioError unless the times can be taken as those of one clock that never changed.
+def clock_notes(moments: Moments, series: Sequence[Hashable]) -> list[str]:
+    """Return a note unless the times seem to be those of one clock that never changed.
 
     The times are seconds since 1970, or since midnight if they have no dates. `series` has the node or link of each.
-    `has_header` says that the user can name the zone in the header.
     """
     zones = list(map(has_zone, moments.cells))
-    allowed = _OFFSETS + f"; or {_IN_HEADER}, if the clock did not change" * has_header
     if all(zones):
-        return
+        return []
     if any(zones):
-        allowed = _OFFSETS + f"; or {_IN_HEADER}, if the times without a zone are in UTC" * has_header
-        problem = f"ambiguous: this time has no zone, unlike {moments.described(zones.index(True))}"
-        raise moments.error(zones.index(False), allowed, problem)
-    for before, after in _steps_back(moments.seconds, series):
-        problem = f"ambiguous: summer time may have ended since {moments.described(before)}"
-        raise moments.error(after, allowed, problem)
-    for before, after in _steps_forward(moments.seconds):
-        problem = f"ambiguous: summer time may have begun since {moments.described(before)}"
-        raise moments.error(after, allowed, problem)
+        return [f"times without a zone were taken as UTC, such as {moments.described(zones.index(False))}"]
+    jumps = {"ended": _steps_back(moments.seconds, series), "began": _steps_forward(moments.seconds)}
+    return [
+        f"times were taken as UTC; if summer time {change} between {moments.described(rows[0])} and "
+        f"{moments.described(rows[1])}, add their offsets, such as +01:00"
+        for change, steps in jumps.items()
+        if (rows := next(steps, None))
+    ]
 
 
 def _steps_back(times: Sequence[float], series: Sequence[Hashable]) -> Iterator[tuple[int, int]]:
@@ -93,12 +64,8 @@ def _repetitions(times: Sequence[float], rows: Sequence[int], is_one_series: boo
 
 
 def _is_repeated(before: float, after: float) -> bool:
-    """Return whether both times lie in an hour that clocks repeat."""
-    if before // HOUR_S != after // HOUR_S:
-        return False
-    if 0 <= before < DAY_S:  # without a date, only the hour and a long step are evidence
-        return 1 <= before // HOUR_S <= 3 and before - after >= HOUR_S / 2
-    return _is_among(_REPEATED, before)
+    """Return whether both times lie in an hour that clocks may repeat."""
+    return before // HOUR_S == after // HOUR_S and _is_at_night(before)
 
 
 def _steps_forward(times: Sequence[float]) -> Iterator[tuple[int, int]]:
@@ -108,15 +75,10 @@ def _steps_forward(times: Sequence[float]) -> Iterator[tuple[int, int]]:
     for k, (before, after) in enumerate(pairwise(distinct), 1):
         if HOUR_S < gaps[k] <= 2 * HOUR_S and max(gaps[k - 1], gaps[k + 1]) <= gaps[k] - HOUR_S / 2:
             hour = (before // HOUR_S + 1) * HOUR_S
-            if hour + HOUR_S <= after and _is_among(_SKIPPED, hour):
+            if hour + HOUR_S <= after and _is_at_night(hour):
                 yield times.index(before), times.index(after)
 
 
-def _is_among(hours: _Hours, seconds: float) -> bool:
-    moment = EPOCH + timedelta(seconds=min(seconds, _LATEST_S) // HOUR_S * HOUR_S)
-    return any(
-        (moment.month, moment.weekday()) == (month, weekday)
-        and 0 <= moment.day - first_day < 7
-        and moment.hour in of_day
-        for month, first_day, weekday, of_day in hours
-    )
+def _is_at_night(seconds: float) -> bool:
+    """Return whether a time has a date, and lies in one of the hours in which clocks change."""
+    return seconds >= DAY_S and seconds % DAY_S // HOUR_S in _NIGHT

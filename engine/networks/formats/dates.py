@@ -8,8 +8,8 @@ import re
 from datetime import UTC, datetime
 
 DAY_S = 86_400
-EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _DOTTED = re.compile(r"(\d\d?)\.(\d\d?)\.(\d{4})(.*)", re.ASCII)
 _HALF_OF_DAY = r"(?:[ \u00a0\u202f]?(?i:[ap]m|[ap]\.m\.))"
 _ZONE = r"(?: ?(?:UTC|GMT|Z|[+-]\d\d(?::?[0-5]\d)?))"  # dateutil would invert the offset in `GMT+2`
@@ -73,10 +73,10 @@ def _parsed(cell: str) -> float | None:
 
     try:
         text = " ".join(re.sub(r"(?<=\d),(?=\d)", ".", cell).upper().replace(".M.", "M").split())
-        return _since_epoch(parse(text, default=EPOCH, tzinfos=lambda _, offset: offset or 0))
+        return _since_epoch(parse(text, default=_EPOCH, tzinfos=lambda _, offset: offset or 0))
     except ValueError:
         return None
 
 
 def _since_epoch(moment: datetime) -> float:
-    return (moment.replace(tzinfo=moment.tzinfo or UTC) - EPOCH).total_seconds()
+    return (moment.replace(tzinfo=moment.tzinfo or UTC) - _EPOCH).total_seconds()

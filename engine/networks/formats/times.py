@@ -7,7 +7,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
-from engine.networks.formats.clock_changes import check_clock
+from engine.networks.formats.clock_changes import clock_notes
 from engine.networks.formats.dates import DAY_S, cause_of_refusal, clock_in, date_in, duration_in
 from engine.networks.formats.moments import Moments
 from engine.networks.formats.parsed_table import Table
@@ -86,7 +86,7 @@ def moments_in(
     if parse is clock_in and "date" in columns:
         moments = _with_dates(table, columns["date"], moments)
     if not _IN_UTC.search(table.title(columns["time"])):
-        check_clock(moments, series, has_header=True)
+        notes += clock_notes(moments, series)
     if parse is clock_in and "date" not in columns:
         orders = [0] * len(series) if is_one_log else series
         _check_midnight(moments, [*orders, *range(len(series), len(cells))], notes)

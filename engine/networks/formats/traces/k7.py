@@ -22,7 +22,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_TRACE_S
 from engine.networks.formats.cells import is_number
-from engine.networks.formats.clock_changes import check_clock
+from engine.networks.formats.clock_changes import clock_notes
 from engine.networks.formats.dates import cause_of_refusal, date_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -56,7 +56,8 @@ def channels_in(content: Content) -> list[int]:
 
 def measurements(content: Content, channel: int | None) -> list[Measurement]:
     """The rows of a channel and those of an unknown channel, in the order of time. Raises ScenarioError."""
-    return _measurements(content, [row for row in _rows(content) if _is_on(row, channel) and _has_ends(row)])
+    rows = [row for row in _rows(content) if _is_on(row, channel) and _has_ends(row)]
+    return _measurements(content, rows, [])
 
 
 def _is_on(row: _Row, channel: int | None) -> bool:
@@ -144,7 +145,7 @@ def _channels(cell: str) -> tuple[int, ...] | None:
     return tuple(map(int, words)) if is_whole else None
 
 
-def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
+def _measurements(content: Content, rows: list[_Row], notes: list[str]) -> list[Measurement]:
     """Parse the rows, and sort them by their time since the earliest row. Raises ScenarioError."""
     parsed = []
     for row in rows:
@@ -161,7 +162,7 @@ def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
         parsed.append(Measurement(t, *ends, abs(float(ratio)), dbm, bool(row.channels)))
     cells = [row.datetime.strip() for row in rows]
     moments = Moments(content.name, [row.line for row in rows], cells, [m.t for m in parsed])
-    check_clock(moments, [(row.source, row.target) for row in rows])
+    notes += clock_notes(moments, [(row.source, row.target) for row in rows])
     first = min(moments.seconds, default=0.0)
     moments._replace(seconds=[t - first for t in moments.seconds]).check_range(MAX_TRACE_S)
     return [m._replace(t=round(m.t - first, 6)) for m in sorted(parsed, key=attrgetter("t"))]
@@ -184,9 +185,9 @@ def _read(content: Content) -> NetworkFile:
     # Rows beyond the limit are only counted, for the error message.
     if excess := sum(1 for _ in channel_rows):
         raise _too_many(content, "rows of one channel", len(rows) + excess, MOST_ROWS)
-    measured = _measurements(content, list(filter(_has_ends, rows)))
     recording = Recording(content.name)
     draft = recording.draft
+    measured = _measurements(content, list(filter(_has_ends, rows)), draft.notes)
     # The rows are reversed, so that each node keeps the line of its first mention.
     first_line_of = {
         _node(end): row.line for row in reversed(rows) if _has_ends(row) for end in (row.source, row.target)

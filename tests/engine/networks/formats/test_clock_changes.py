@@ -1,5 +1,6 @@
 """Tests times from clocks that change for summer time, that differ in their zones, or that were not yet set."""
 
+import re
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -11,10 +12,23 @@ from engine.scenario.read_file import open_file
 NIGHT = "2026-10-25"
 
 
-def walk(times, nodes=None, title="time"):
-    """Return the paths of a table in which x is the number of the row."""
+def table(times, nodes=None, title="time"):
+    """Return a table in which x is the number of the row."""
     rows = [f"{t},{nodes[k] if nodes else 'w'},{k},0\n" for k, t in enumerate(times)]
-    return open_file(f"{title},id,x,y\n{''.join(rows)}".encode(), "walk.csv").mobility.paths
+    return f"{title},id,x,y\n{''.join(rows)}"
+
+
+def doubts(text):
+    """Return the notes on the clock of a file."""
+    return "\n".join(note for note in open_file(text.encode(), "log.csv").network.notes if "UTC" in note)
+
+
+def walk(times, nodes=None, title="time"):
+    """Return the paths of a table that gets no note on its clock."""
+    text = table(times, nodes, title)
+    paths = open_file(text.encode(), "walk.csv").mobility.paths
+    assert not doubts(text)
+    return paths
 
 
 def changes_in(zone):
@@ -43,7 +57,7 @@ def changes_in(zone):
         *("Asia/Jerusalem", "Asia/Beirut"),
     ],
 )
-def test_local_times_across_a_change_are_refused_and_their_offsets_give_the_true_walk(name):
+def test_local_times_across_a_change_get_a_note_and_their_offsets_give_the_true_walk(name):
     zone = ZoneInfo(name)
     spring_and_autumn = list(changes_in(zone))
     assert len(spring_and_autumn) == 2
@@ -52,8 +66,8 @@ def test_local_times_across_a_change_are_refused_and_their_offsets_give_the_true
             times = [(change + timedelta(seconds=step_s * k)).astimezone(zone) for k in range(-2, 3)]
             assert walk(times) == {"w": tuple((step_s * k, k, 0) for k in range(5))}
             for order in (times, times[::-1]):
-                with pytest.raises(ScenarioError, match=r"line [45]: ambiguous: summer time"):
-                    walk([t.replace(tzinfo=None) for t in order])
+                note = doubts(table([t.replace(tzinfo=None) for t in order]))
+                assert re.search(r"summer time .* line [45], add their offsets", note)
 
 
 @pytest.mark.parametrize(
@@ -65,7 +79,6 @@ def test_local_times_across_a_change_are_refused_and_their_offsets_give_the_true
             "02:00:45",
         ),
         (f"date,time,id,x,y\n{NIGHT},2:59,w,0,0\n{NIGHT},2:01,w,9,0", 3, f"{NIGHT} 2:01"),
-        ("time,id,x,y\n02:59:15,w,0,0\n02:00:45,w,9,0", 3, "02:00:45"),
         (
             f"time,source,target,state\n{NIGHT} 02:50,a,b,up\n{NIGHT} 02:05,b,c,up\n{NIGHT} 03:10,a,b,down",
             3,
@@ -80,24 +93,21 @@ def test_local_times_across_a_change_are_refused_and_their_offsets_give_the_true
     ],
 )
 def test_every_kind_of_log_names_the_row_that_steps_back(text, line, found):
-    with pytest.raises(ScenarioError, match=f"line {line}: ambiguous: summer time may have ended") as caught:
-        open_file(text.encode(), "log.csv")
-    assert caught.value.value.endswith(found)
+    assert re.search(f"summer time ended .*{found} in line {line},", doubts(text))
 
 
 @pytest.mark.parametrize(
-    ("day", "minutes", "nodes"),
+    ("minutes", "nodes"),
     [
-        ("2026-10-24", (59, 0), "ww"),
-        (NIGHT, (0, 30, 59), "www"),
-        (NIGHT, (59, 30, 0), "www"),
-        (NIGHT, (0, 59, 0, 59), "vvww"),
-        (NIGHT, (30, 0, 50, 10, 59), "wwwww"),
+        ((0, 30, 59), "www"),
+        ((59, 30, 0), "www"),
+        ((0, 59, 0, 59), "vvww"),
+        ((30, 0, 50, 10, 59), "wwwww"),
     ],
-    ids=["another night", "sorted", "latest first", "grouped by node", "shuffled"],
+    ids=["sorted", "latest first", "grouped by node", "shuffled"],
 )
-def test_rows_that_are_only_out_of_order_are_sorted(day, minutes, nodes):
-    path = walk([f"{day} 02:{minute:02}" for minute in minutes], nodes)["w"]
+def test_rows_that_are_only_out_of_order_are_sorted(minutes, nodes):
+    path = walk([f"{NIGHT} 02:{minute:02}" for minute in minutes], nodes)["w"]
     assert list(path) == sorted((60 * m, k, 0) for k, m in enumerate(minutes) if nodes[k] == "w")
 
 
@@ -109,9 +119,19 @@ def test_regular_gaps_are_no_skipped_hour():
     ]
 
 
-def test_times_with_and_without_a_zone_are_refused():
-    with pytest.raises(ScenarioError, match=r"line 3: .* no zone, unlike 2026-03-14T09:00:00Z in line 2"):
-        walk(["2026-03-14T09:00:00Z", "2026-03-14 10:00:00"])
+def test_a_log_in_utc_keeps_a_gap_in_the_night_in_which_clocks_change():
+    text = table([f"2026-03-29 {t}" for t in ("01:50", "01:55", "03:05", "03:10")])
+    assert [t for t, _, _ in open_file(text.encode()).mobility.paths["w"]] == [0, 300, 4500, 4800]
+    assert "if summer time began" in doubts(text)
+
+
+def test_jumps_during_the_day_get_no_note():
+    assert len(walk([f"{NIGHT} {t}" for t in ("11:55", "11:50", "13:05", "13:10")])["w"]) == 4
+
+
+def test_times_with_and_without_a_zone_get_a_note():
+    note = doubts(table(["2026-03-14T09:00:00Z", "2026-03-14 10:00:00"]))
+    assert note == "times without a zone were taken as UTC, such as 2026-03-14 10:00:00 in line 3"
 
 
 def test_a_header_that_says_utc_settles_both_doubts():
