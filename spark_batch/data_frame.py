@@ -21,7 +21,8 @@ from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import sweep_warnings
 from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
-from spark_batch.driver.job import Job, extend_folder
+from spark_batch.driver.job import Job
+from spark_batch.driver.preparation import extend_folder
 from spark_batch.driver.progress_bar import ProgressBar
 from spark_batch.driver.repair import check_columns
 from spark_batch.driver.summary import is_readable, read_rows

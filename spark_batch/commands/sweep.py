@@ -24,7 +24,8 @@ from engine.sweeps.versions import other_engine
 from spark_batch.commands.verdicts import print_verdicts
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import foresee
-from spark_batch.driver.job import Job, check_disk, extend_folder
+from spark_batch.driver.job import Job
+from spark_batch.driver.preparation import check_disk, extend_folder
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
 from spark_batch.driver.summary import rehearse

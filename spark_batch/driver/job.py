@@ -10,25 +10,24 @@ steps are short, and look for a cancel after each file.
 """
 
 import json
-import shutil
 import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from math import ceil, inf
+from math import inf
 from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, sources
 from engine.sweeps.baseline import baseline_first
-from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import SOURCES_FILE
-from engine.sweeps.rows import disk_bytes
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import TRIED_RUNS, Calibration, plan_for, spread_out
 from spark_batch.driver.earlier_rows import EarlierRows
+from spark_batch.driver.partial_summaries import PartialSummaries
+from spark_batch.driver.preparation import check_disk
 from spark_batch.driver.progress import ChunkCounter, Progress
 from spark_batch.driver.summary import Summaries
 from spark_batch.driver.waves import Waves
@@ -38,13 +37,6 @@ from spark_batch.spark.session import WAITING, Session, spark_name
 from spark_batch.spark.worker_check import check_workers
 from spark_batch.store.ownership import Ownership, owned
 
-SHORT_S = 10.0
-"""A sweep with less time left than this gets no partial summary, which takes Spark a second or two even for few rows.
-
-Until the first summary, the web UI draws the runs as they finish.
-"""
-SPARE_BYTES = 50_000_000
-"""The free space that a sweep needs besides its estimated rows."""
 TRYING = "trying some runs"
 
 
@@ -236,9 +228,9 @@ class Job:
             seconds_per_run = min(
                 run_s / self.session.slots, (time.monotonic() - begin) / max(1, counter.done - done_before)
             )
-            if seconds_per_run * (counter.plan.runs - counter.done) > SHORT_S:
+            if seconds_per_run * (counter.plan.runs - counter.done) > PartialSummaries.SHORT_S:
                 summarise(pairs=False)
-        with _PartialSummaries(self, summarise, counter):
+        with PartialSummaries(self.session, self.tag, summarise, counter, is_watched=self.is_watched):
             waves.play(self._missing(sweep, counter), store, poll)
 
     def _stop_if_cancelled(self) -> None:
@@ -277,74 +269,3 @@ class Job:
     def _missing(self, sweep: Sweep, counter: ChunkCounter) -> Iterator[int]:
         """Return the numbers of the unfinished chunks, in the order in which they are simulated."""
         return (number for number in baseline_first(sweep, counter.plan) if number not in counter.chunks)
-
-
-class _PartialSummaries:
-    """Writes partial summaries in the background while chunks are simulated, using at most a tenth of the time."""
-
-    MIN_INTERVAL_S = 2.0
-    UNWATCHED_S = 20.0
-    """The delay before the first summary if nobody is waiting for it. That summary may take two seconds."""
-    INTERVAL_FACTOR = 10.0
-
-    def __init__(self, job: Job, summarise: Callable[[], None], counter: ChunkCounter) -> None:
-        self._summarise, self._counter = summarise, counter
-        self._first_s = self.MIN_INTERVAL_S if job.is_watched else self.UNWATCHED_S
-        self._stopped = threading.Event()
-        self._thread = job.session.thread(self._work, f"{job.tag} summaries")
-
-    def _work(self) -> None:
-        """Write a summary after each interval in which more runs have finished, unless the end is near."""
-        interval, summarised_runs, started = self._first_s, self._counter.done, time.monotonic()
-        while not self._stopped.wait(interval):
-            # Slow runs finish too rarely for an estimate, so assume that the rest takes as long as the time so far.
-            if (left_s := self._counter.progress().left_s) is None:
-                left_s = time.monotonic() - started
-            if self._counter.done == summarised_runs or left_s < SHORT_S:
-                continue
-            summarised_runs, begin = self._counter.done, time.monotonic()
-            try:
-                self._summarise()
-            except Exception:
-                return  # the job or the final summary will report the same error
-            # Pause much longer than the summary took, so that summaries hardly slow down the simulation.
-            interval = max(self.MIN_INTERVAL_S, self.INTERVAL_FACTOR * (time.monotonic() - begin))
-
-    def __enter__(self) -> None:
-        self._thread.start()
-
-    def __exit__(self, *_: object) -> None:
-        self._stopped.set()
-        self._thread.join()
-
-
-def extend_folder(folder: Folder, sweep: Sweep) -> None:
-    """If the folder holds the same sweep with fewer seeds or values, convert it so that `sweep` reuses its finished runs.
-
-    Raises: ScenarioError
-
-    Call this only after Spark has started, so that a failed start leaves a complete sweep complete.
-    """
-    if extension.extends(sweep, folder.sweep()):
-        check_disk(sweep, folder)
-        with owned(folder, "job") as ownership:
-            extension.extend(folder, sweep, ownership.check)
-
-
-def check_disk(sweep: Sweep, folder: Folder) -> None:
-    """Raise ScenarioError if the results that are still missing do not fit on the local disk."""
-    if not folder.local:
-        return
-    finished_runs = 0
-    # Count the runs in the chunks that exist and belong to the plan. With a damaged plan, no run counts as finished.
-    with suppress(DamagedFile):
-        if (plan := folder.plan(sweep.runs)) is not None:
-            planned_chunks = filter(range(plan.chunks).__contains__, folder.chunks())
-            finished_runs = sum(end - first for first, end in map(plan.chunk, planned_chunks))
-    needed_bytes = disk_bytes(sweep) * (sweep.runs - finished_runs) // sweep.runs + SPARE_BYTES
-    free_bytes = shutil.disk_usage(folder.path).free
-    if needed_bytes > free_bytes:
-        allowed = f"at least {ceil(needed_bytes / 1e6):,} MB of free space"
-        raise ScenarioError(
-            "out", f"{free_bytes // 10**6:,} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
-        )

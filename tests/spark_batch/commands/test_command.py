@@ -91,11 +91,11 @@ def test_the_bundled_java_is_used_if_none_is_installed(
 def test_a_sweep_that_does_not_fit_on_the_disk_is_refused(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from spark_batch.driver import job
+    from spark_batch.driver import preparation
 
     def check(free_mb: int) -> None:
         monkeypatch.setattr("shutil.disk_usage", lambda path: SimpleNamespace(free=free_mb * 10**6))
-        job.check_disk(sweep(), out)
+        preparation.check_disk(sweep(), out)
 
     out = folder(tmp_path, sweep())
     with pytest.raises(ScenarioError, match=r"not enough disk for 48 runs.*50 MB free.*at least 51 MB"):

@@ -11,7 +11,8 @@ from engine.sweeps import Folder, load_sweep
 from engine.sweeps.columns import COUNTS
 from engine.sweeps.rows import row_columns
 from spark_batch.driver import summary, upload
-from spark_batch.driver.job import Job, _PartialSummaries
+from spark_batch.driver.job import Job
+from spark_batch.driver.partial_summaries import PartialSummaries
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.summary import Summaries
 from spark_batch.executor.chunks import count_failed, to_parquet, to_table
@@ -153,9 +154,9 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
     session, tmp_path, monkeypatch, watched, is_long
 ):
     partial = []
-    monkeypatch.setattr("spark_batch.driver.job.SHORT_S", 0.0 if is_long else 1e6)
-    monkeypatch.setattr("spark_batch.driver.job._PartialSummaries.MIN_INTERVAL_S", 0.01)
-    monkeypatch.setattr("spark_batch.driver.job._PartialSummaries.UNWATCHED_S", 1e6)
+    monkeypatch.setattr(PartialSummaries, "SHORT_S", 0.0 if is_long else 1e6)
+    monkeypatch.setattr(PartialSummaries, "MIN_INTERVAL_S", 0.01)
+    monkeypatch.setattr(PartialSummaries, "UNWATCHED_S", 1e6)
     monkeypatch.setattr(Summaries, "write_partial", lambda _, done, *__, **___: partial.append(done))
     out = folder(tmp_path, sweep(axes=[], compare=None, repetitions=6))
     Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
@@ -164,15 +165,15 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
 
 
 def test_a_long_sweep_gets_early_statistics_even_if_its_remaining_time_is_unknown(monkeypatch):
-    monkeypatch.setattr("spark_batch.driver.job.SHORT_S", 0.02)
-    monkeypatch.setattr(_PartialSummaries, "MIN_INTERVAL_S", 0.01)
+    monkeypatch.setattr(PartialSummaries, "SHORT_S", 0.02)
+    monkeypatch.setattr(PartialSummaries, "MIN_INTERVAL_S", 0.01)
     session = SimpleNamespace(thread=lambda work, name: threading.Thread(target=work))
-    job, written = SimpleNamespace(is_watched=True, session=session, tag=""), threading.Event()
+    written = threading.Event()
 
     def progress() -> Progress:
         counter.done = 1
         return Progress(1, 0, 2, left_s=None)
 
     counter = SimpleNamespace(done=0, progress=progress)
-    with _PartialSummaries(job, written.set, counter):
+    with PartialSummaries(session, "", written.set, counter, is_watched=True):
         assert written.wait(30)
