@@ -1,4 +1,4 @@
-"""Reads single runs, failures and exports from the result folder of a sweep. Call these functions in workers.
+"""Reads single runs, failures and the dots of charts from the result folder of a sweep. Call these functions in workers.
 
 Chunks are numbered in the order of their runs, and the plan gives the runs of each chunk, so no search is necessary.
 A grown sweep also has earlier rows until it is complete. They are merged with its chunks in memory.
@@ -6,21 +6,16 @@ A grown sweep also has earlier rows until it is complete. They are merged with i
 
 import json
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from backend.errors import Refusal
 from backend.jobs import folders
-from backend.jobs.csv_cells import csv_line
 from backend.jobs.earlier import (
-    all_points,
-    corrected,
     current_summary,
     read_columns,
     read_table,
-    summary_lags,
 )
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
@@ -28,14 +23,10 @@ from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
-from engine.scenario.scenario import dump
-from engine.sweeps import Folder, Plan, extension, sources
-from engine.sweeps.columns import axis_columns
+from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
-from engine.sweeps.problems import unfinished
-from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
 from engine.sweeps.warnings import titled_text
@@ -43,8 +34,6 @@ from engine.sweeps.warnings import titled_text
 if TYPE_CHECKING:
     import pyarrow as pa
 
-STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
-PERCENTILES = (5, 25, 50, 75, 95)
 RUNS = ("median_run", "worst_run")
 
 MAX_FILES = 1_500
@@ -72,7 +61,7 @@ def _plan(folder: Folder, *, begun: bool) -> Plan | None:
     return plan
 
 
-def _grown_rows(folder: Folder, columns: Sequence[str]) -> pa.Table | None:
+def rows_if_grown(folder: Folder, columns: Sequence[str]) -> pa.Table | None:
     """Return these columns of all finished runs if the folder has earlier rows, and None if its chunks have them all."""
     if not extension.earlier_files(folder):
         return None
@@ -85,7 +74,7 @@ def _finished_rows(folder: Folder, columns: Sequence[str]) -> Iterator[pa.Table]
     """Yield these columns of all finished runs, in their order. Raises DamagedFile."""
     from backend.jobs import parquet
 
-    if (grown := _grown_rows(folder, columns)) is not None:
+    if (grown := rows_if_grown(folder, columns)) is not None:
         yield grown
         return
     plan, numbers = finished_chunks(folder)
@@ -116,7 +105,7 @@ def dots(root: Path, id: str, metric: str, limit: int, running: bool = False) ->
 
     answer, names = SweepDots(run=[], point=[], seed=[], value=[], of=0), ["run", "point", "seed", metric]
     notable_runs = _notable_runs(folder, metric, limit, running=running)
-    if (grown := _grown_rows(folder, names)) is not None:
+    if (grown := rows_if_grown(folder, names)) is not None:
         answer.of, wanted = grown.num_rows, set(notable_runs)
         notable = {index for index, run in enumerate(grown["run"].to_pylist()) if run in wanted}
         if indices := sorted(_spread_out({0: answer.of}, limit)[0] | notable):
@@ -197,7 +186,7 @@ def row_of(root: Path, id: str, number: int) -> dict[str, Any]:
     not_simulated_error = Refusal(
         404, "run", number, "another attempt later", "this run has not been simulated yet"
     )
-    if (grown := _grown_rows(folder, list(row_columns(sweep)))) is not None:
+    if (grown := rows_if_grown(folder, list(row_columns(sweep)))) is not None:
         if number not in (runs := grown["run"].to_pylist()):
             raise not_simulated_error
         return dict(grown.slice(runs.index(number), 1).to_pylist()[0])
@@ -251,103 +240,3 @@ def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
         if len(failed) >= limit:
             break
     return failed[:limit]
-
-
-# --- exports
-
-
-def export_rows(root: Path, id: str, form: str, own_goal: str | None = None) -> Iterator[bytes]:
-    """Stream all finished rows in the order of the runs. `form` is "csv" or "parquet", which includes the goal."""
-    from backend.jobs import parquet
-
-    sweep, folder = folders.sweep_of(root, id), Folder(root / id)
-    columns = row_columns(sweep)
-    if (grown := _grown_rows(folder, list(columns))) is not None:
-        tables, finished = iter([grown]), grown.num_rows
-    else:
-        plan, numbers = finished_chunks(folder)
-        # Check all chunks first, because an error during the download could only cut the file short.
-        finished = sum(len(read_table(parquet.chunk(folder, plan, number), ["run"])) for number in numbers)
-        tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
-    if form == "csv":
-        return parquet.as_csv(
-            tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
-        )
-    document = public_sweep(replace(sweep, goal=folders.goal_of(root, id, own_goal)).with_goal)
-    return parquet.as_parquet(
-        tables,
-        columns,
-        {
-            "sweep": dump(document),
-            "plugins": sources.read(folder),
-            "partial": unfinished(sweep, finished).encode(),
-        },
-    )
-
-
-def _notes(folder: Folder, warning_column: str, partial: str) -> dict[str, str]:
-    """Return what each line of a CSV file must say, by column: that it has old definitions, or that it is partial."""
-    notes = {warning_column: folder.format_warning(), "partial": partial}
-    return {column: text for column, text in notes.items() if text}
-
-
-def export_summary(root: Path, id: str) -> Iterator[bytes]:
-    """Stream the statistics of all finished runs as CSV, with a line for each point and metric."""
-    folder, sweep = Folder(root / id), folders.sweep_of(root, id)
-    axes, is_computed, summary = axis_columns(sweep), summary_lags(folder), current_summary(folder) or {}
-    rows = _statistics(folder, axes, summary, is_computed=is_computed)
-    return _summary_lines(
-        folder,
-        list(axes.values()),
-        rows,
-        _notes(folder, "warnings", unfinished(sweep, summary.get("runs_done", 0))),
-    )
-
-
-def _summary_lines(
-    folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]], notes: dict[str, str]
-) -> Iterator[bytes]:
-    """Yield the CSV header, and a line for each row of statistics. The `notes` are extra columns."""
-    names = ("point", *axes, "metric", *STATISTICS)
-    engine = folder.versions().engine
-    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *notes, "reach"])
-    for row in corrected(folder, rows):
-        # `q` lists the percentiles 0 to 100, or is None if the point has too few values.
-        percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
-        yield csv_line(
-            [
-                *(row[name] for name in names),
-                *percentiles,
-                *(row[name] for name in RUNS),
-                row.get("unhealed"),
-                engine,
-                *notes.values(),
-                row.get("reach"),
-            ]
-        )
-
-
-def _statistics(
-    folder: Folder, axes: dict[str, str], summary: dict[str, Any], *, is_computed: bool
-) -> Iterator[dict[str, Any]]:
-    """Return a row of statistics for each point and metric. `axes` maps the path of each axis to its column.
-
-    They come from the summary. If that is truncated, they come from summary.parquet, or from the rows if it `is_computed`.
-
-    Raises DamagedFile at once, not during the iteration.
-    """
-    points = all_points(folder) if summary.get("truncated") and is_computed else summary.get("points", [])
-    if summary.get("truncated") and folder.done and (part_files := folder.summary_parts()):
-        from backend.jobs import parquet
-
-        # Opening a file checks it for damage, before the lazy iteration begins.
-        for name in part_files:
-            with parquet.opened(folder, name, folder.read_summary_file(name)):
-                pass
-        return (row for name in part_files for row in parquet.rows(folder.path / name))
-    return (
-        {name: point["values"][path] for path, name in axes.items()}
-        | {"point": point["point"], "metric": metric, "reach": point.get("reach"), **statistics}
-        for point in points
-        for metric, statistics in point["metrics"].items()
-    )

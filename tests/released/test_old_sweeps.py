@@ -10,7 +10,7 @@ from statistics import fmean
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, results, row_statistics
+from backend.jobs import exports, folders, row_statistics
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.plugin_transfer import unpack
@@ -66,7 +66,7 @@ def test_the_reach_of_a_stored_sweep_comes_from_all_its_rows_or_else_from_its_me
 
 def test_the_export_of_format_5_keeps_the_warnings_of_its_rows_beside_the_warning_about_old_definitions():
     root, name = HERE / "2.4.0/data/sweeps", "a13dfb9ddc90aaea"
-    now = list(csv.DictReader(io.StringIO(b"".join(results.export_rows(root, name, "csv")).decode())))
+    now = list(csv.DictReader(io.StringIO(b"".join(exports.export_rows(root, name, "csv")).decode())))
     then = list(csv.DictReader(io.StringIO(frozen("2.4.0", "sweep-results.json")["rows.csv"])))
     assert within(now, then) == then
     assert all("delivery_while_healing" in row["format_warning"] for row in now)
@@ -113,7 +113,7 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
     paths = [path]
     if path.is_dir():  # a new export of old rows has all the new columns
         paths.append(tmp_path / "exported.parquet")
-        paths[1].write_bytes(b"".join(results.export_rows(path.parent, path.name, "parquet")))
+        paths[1].write_bytes(b"".join(exports.export_rows(path.parent, path.name, "parquet")))
     for source in paths:
         with pytest.warns(UserWarning, match="sweep") as caught:
             read_sweep(source)
@@ -140,7 +140,7 @@ def test_the_server_warns_about_the_delivery_ratio_of_an_old_sweep(server_of, ve
 )
 def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
     where = path.parent, path.name
-    for parts in (results.export_rows(*where, "csv"), results.export_summary(*where)):
+    for parts in (exports.export_rows(*where, "csv"), exports.export_summary(*where)):
         [warning] = {row["warnings"] for row in csv.DictReader(io.StringIO(b"".join(parts).decode()))}
         assert re.search(f"{fault_of(path)}.*delivery_ratio", warning)
 
@@ -208,7 +208,7 @@ def test_the_statistics_of_an_unfinished_sweep_cover_all_stored_rows(tmp_path, m
     assert summary["runs_done"] == folders.recover(tmp_path, set())[0].done == len(rows)
     served = [(point["point"], point["metrics"]["messages"]["mean"]) for point in summary["points"]]
     assert served == list(means.items())[:listed]
-    lines = csv.DictReader(io.StringIO(b"".join(results.export_summary(tmp_path, id)).decode()))
+    lines = csv.DictReader(io.StringIO(b"".join(exports.export_summary(tmp_path, id)).decode()))
     assert {int(x["point"]): float(x["mean"]) for x in lines if x["metric"] == "messages"} == means
 
 

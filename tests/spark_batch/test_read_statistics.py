@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 
 import ringcast
-from backend.jobs import results
+from backend.jobs import exports, results
 from backend.jobs.earlier import _with_reach, stored_rows
 from engine.sweeps import Folder, extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
@@ -60,7 +60,7 @@ def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summar
     }
     ringcast.sweep(document, spark=session.spark, out=tmp_path / "out")
     summary = Folder(tmp_path / "out").read_summary()
-    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
+    (tmp_path / "rows.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "out", "parquet")))
     extension.extend(Folder(tmp_path / "out"), load_sweep(document | {"repetitions": 4}), lambda: None)
     for name in ("out", "rows.parquet"):
         found = ringcast.read_sweep(tmp_path / name)
@@ -135,9 +135,9 @@ def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spa
     local = _with_reach(folder, stored_rows(folder, folder.plan()).summary())
     approximate = json.loads(json.dumps(summary), parse_float=lambda text: pytest.approx(float(text)))
     assert local == {name: approximate[name] for name in local}
-    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
+    (tmp_path / "rows.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "out", "parquet")))
     table = pd.read_parquet(folder.path / "summary.parquet").to_dict("records")
-    exported = pd.read_csv(io.BytesIO(b"".join(results.export_summary(tmp_path, "out"))))
+    exported = pd.read_csv(io.BytesIO(b"".join(exports.export_summary(tmp_path, "out"))))
     assert_same(exported, table, [*names, "metric", *INTERVAL])
     for name in ("out", "rows.parquet"):
         found = ringcast.read_sweep(tmp_path / name)

@@ -9,7 +9,7 @@ from types import ModuleType
 import pytest
 
 import ringcast
-from backend.jobs import results
+from backend.jobs import exports
 from engine import registry
 from engine.sweeps import Folder, load_sweep
 from tests.engine.plain.classes_for_runs import on_a_line
@@ -42,7 +42,7 @@ def test_reproducing_a_sweep_run_executes_the_stored_plug_in_source_only_if_trus
     assert str(tmp_path) not in (path / "plugins.json").read_text()
     if is_export:
         (path := tmp_path / "rows.parquet").write_bytes(
-            b"".join(results.export_rows(tmp_path, "out", "parquet"))
+            b"".join(exports.export_rows(tmp_path, "out", "parquet"))
         )
     assert delivered(ringcast.read_sweep(path).reproduce(0)) == 1
     [edited] = ringcast.register(written(tmp_path, DELIVER, "pass"))

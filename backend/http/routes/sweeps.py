@@ -25,7 +25,7 @@ from backend.http.static_files import CHUNK_BYTES
 from backend.http.sweep_checks import CHECK_S, SAMPLES_S
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.http.unparsed import Unparsed, described
-from backend.jobs import decisions, folders, networks, results
+from backend.jobs import decisions, exports, folders, networks, results
 from backend.jobs.job import ENDED, SweepJob
 from backend.jobs.limits import spark_advice
 from backend.jobs.owners import Caller
@@ -311,21 +311,21 @@ CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 @router.get("/{id}/rows.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
-    return _download(server, id, CSV, results.export_rows, "csv")
+    return _download(server, id, CSV, exports.export_rows, "csv")
 
 
 @router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
 async def rows_parquet(server: Server, id: Id, caller: Sender) -> Response:
     """All finished runs in one Parquet file."""
     return _download(
-        server, id, PARQUET, results.export_rows, "parquet", server.jobs.find(id).goal_of(caller)
+        server, id, PARQUET, exports.export_rows, "parquet", server.jobs.find(id).goal_of(caller)
     )
 
 
 @router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
-    return _download(server, id, CSV, results.export_summary)
+    return _download(server, id, CSV, exports.export_summary)
 
 
 def _download(

@@ -10,7 +10,7 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, networks, parquet, results, worker_process
+from backend.jobs import exports, folders, networks, parquet, results, worker_process
 from backend.jobs.table import Entry, Table
 from backend.storage.store import Store
 from engine import ENGINE_VERSION
@@ -145,7 +145,7 @@ def test_results_in_an_old_format_can_be_exported_but_not_resumed(
     assert folder.versions().format == number
     with pytest.raises(ScenarioError, match=f"simulated by engine {engine}"):
         folder.begin()
-    exported = pq.read_table(io.BytesIO(b"".join(results.export_rows(tmp_path, released.name, "parquet"))))
+    exported = pq.read_table(io.BytesIO(b"".join(exports.export_rows(tmp_path, released.name, "parquet"))))
     stored = [row for path in sorted(released.glob("rows/*/*.parquet")) for row in parquet.rows(path)]
     newer = (
         *COUNTS,
@@ -200,7 +200,7 @@ def test_old_sweep_results_stay_readable_when_the_default_metrics_have_changed(o
         old.summary.unlink()
     metrics = results.run(old.path.parent, ID, 0).metrics
     assert (metrics["messages"], "duplicates" in metrics) == (1958, summarised)
-    assert b"".join(results.export_rows(old.path.parent, ID, "csv")).count(b"\n") == 7
+    assert b"".join(exports.export_rows(old.path.parent, ID, "csv")).count(b"\n") == 7
 
 
 def test_an_old_sweep_summary_is_served_with_counts_of_runs_that_never_recovered(old):
@@ -213,13 +213,13 @@ def test_an_old_sweep_summary_is_served_with_the_worst_run_per_metric_recomputed
     (tmp_path / "known").mkdir()
     folder.write_chunk(0, to_parquet(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine")))
     folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())
-    wrong = dict.fromkeys((*results.STATISTICS, "q", "median_run"), None) | {"worst_run": known_rows.HIGHEST}
+    wrong = dict.fromkeys((*exports.STATISTICS, "q", "median_run"), None) | {"worst_run": known_rows.HIGHEST}
     metrics = dict.fromkeys(("delivery_of_published", "delivery_of_routed", "received", "healed_s"), wrong)
     point = {"point": 0, "values": known_rows.SWEEP.shown(0), "metrics": metrics}
     folder.write("summary.json", json.dumps({"points": [point]}).encode())
     folder.write("_done", b"")
     served = json.loads(folders.read_summary(tmp_path, "known"))["points"][0]["metrics"]
-    exported = csv.DictReader(io.StringIO(b"".join(results.export_summary(tmp_path, "known")).decode()))
+    exported = csv.DictReader(io.StringIO(b"".join(exports.export_summary(tmp_path, "known")).decode()))
     for metric, row in zip(metrics, exported, strict=True):
         for found in (row, served[metric]):
             assert (int(found["worst_run"]), int(found["unhealed"])) == known_rows.expected(0, metric)

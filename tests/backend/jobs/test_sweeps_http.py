@@ -13,7 +13,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import estimate, networks, results, schemas, worker_process
+from backend.jobs import estimate, exports, networks, results, schemas, worker_process
 from backend.system import extras
 from engine.core.errors import ScenarioError
 from engine.networks.node_count import node_count
@@ -287,10 +287,10 @@ def test_the_csv_summary_is_read_from_parquet_if_summary_json_is_truncated(tmp_p
     pq.write_table(
         pa.Table.from_pylist([row, {**row, "q": None}]), folder.path / "summary.parquet/part-0.parquet"
     )
-    unfinished = b"".join(results.export_summary(tmp_path, "many")).decode()
+    unfinished = b"".join(exports.export_summary(tmp_path, "many")).decode()
     assert not list(csv.DictReader(io.StringIO(unfinished)))  # more parts may follow
     folder.write("_done", b"")
-    text = b"".join(results.export_summary(tmp_path, "many")).decode()
+    text = b"".join(exports.export_summary(tmp_path, "many")).decode()
     first, second = csv.DictReader(io.StringIO(text))
     assert (first["topology"], first["p95"], first["worst_run"]) == ("five", "95.0", "8")
     assert (second["p95"], second["mean"]) == ("", "2.0")

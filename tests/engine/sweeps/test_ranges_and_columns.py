@@ -4,7 +4,7 @@ from itertools import permutations
 
 import pytest
 
-from backend.jobs import results
+from backend.jobs import exports
 from engine.core.errors import ScenarioError
 from engine.run.measure.metrics import METRICS
 from engine.scenario.scenario import Scenario
@@ -47,7 +47,7 @@ def test_a_range_that_repeats_a_point_is_refused_but_opens_whole_if_it_was_store
 def test_only_the_scenario_field_events_has_the_name_of_a_column():
     """A valid path begins with a scenario field. The summaries therefore need no rule of their own."""
     summaries = {"metric", "value", "distance", "point_a", "point_b", "a", "b", *POINT_COLUMNS}
-    summaries |= {f"p{k}" for k in results.PERCENTILES}
+    summaries |= {f"p{k}" for k in exports.PERCENTILES}
     columns = {*row_columns(sweep()), *(metric.name for metric in METRICS), *summaries}
     assert columns & Scenario.model_fields.keys() == {"events", "seed"}  # the seed cannot be an axis
 

@@ -14,7 +14,7 @@ import pyarrow.parquet as pq
 import pytest
 
 import ringcast
-from backend.jobs import folders, results, worker_process
+from backend.jobs import exports, folders, results, worker_process
 from engine.sweeps import Folder, Plan, load_sweep, origin, sweep_id
 from engine.sweeps.damage import DamagedFile
 from spark_batch.driver import repair
@@ -114,9 +114,9 @@ def test_the_servers_result_readers_name_the_damaged_file(out, name, kind):
         out.write(name, DAMAGE[kind](out.read(name)))
     readers = [(results.dots, "all_transmissions", 100)]
     if name == "summary.json":
-        readers += [(folders.read_summary,), (results.export_summary,)]
+        readers += [(folders.read_summary,), (exports.export_summary,)]
     else:
-        readers += [(results.run, 2), (results.failures, 5), (results.export_rows, "csv")]
+        readers += [(results.run, 2), (results.failures, 5), (exports.export_rows, "csv")]
     for reader, *arguments in readers:
         with pytest.raises(DamagedFile, match=f"{name} is damaged"):
             reader(out.path.parent, out.path.name, *arguments)
@@ -181,7 +181,7 @@ def test_duplicate_or_missing_runs_in_a_result_folder_of_version_2_1_0_are_repor
         runs = ringcast.read_sweep(out.path).rows["run"].tolist()
     assert runs == sorted({run for span in spans for run in range(*span)})
     with pytest.raises(DamagedFile, match="rows/chunk="):
-        results.export_rows(out.path.parent, out.path.name, "csv")
+        exports.export_rows(out.path.parent, out.path.name, "csv")
     Job(session, out, "two writers").play()
     assert support.rows(out) == support.plain_loop(SWEEP)
     assert json.loads(out.read("summary.json"))["points"][0]["metrics"]["all_transmissions"]["n"] == 12
@@ -246,7 +246,7 @@ def test_summary_files_copied_from_another_sweep_are_detected_and_replaced(sessi
     for name in ("summary.json", TABLE, "_done"):
         out.write(name, other.read(name))
     assert other.read_summary()["points"] != intact.read_summary()["points"]
-    for reader in (folders.read_summary, results.export_summary):
+    for reader in (folders.read_summary, exports.export_summary):
         with pytest.raises(DamagedFile, match="it belongs to another sweep"):
             reader(out.path.parent, out.path.name)
     Job(session, out, "summaries").play()
@@ -258,7 +258,7 @@ def test_a_chunk_copied_from_another_sweep_is_reported_and_replaced(session, int
     with pytest.raises(DamagedFile, match=f"{CHUNK} is damaged: it belongs to another sweep"):
         ringcast.read_sweep(out.path)
     with pytest.raises(DamagedFile, match=CHUNK):
-        results.export_rows(out.path.parent, out.path.name, "csv")
+        exports.export_rows(out.path.parent, out.path.name, "csv")
     Job(session, out, "foreign").play()
     assert contents(out) == contents(intact)
 

@@ -8,7 +8,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, results
+from backend.jobs import exports, folders
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, load_sweep
@@ -93,7 +93,7 @@ def test_format_8_opens_as_it_was_written_and_without_a_warning(tmp_path):
     assert folder.format_warning() is None
     assert folder.sweep().metrics == METRICS
     assert json.loads(folders.read_summary(tmp_path, "8")).items() >= folder.read_summary().items()
-    (tmp_path / "8.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "8", "parquet")))
+    (tmp_path / "8.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "8", "parquet")))
     for name in ("8", "8.parquet"):
         assert read_sweep(tmp_path / name).metrics == list(METRICS)  # a warning would fail the test
 
@@ -121,9 +121,9 @@ def test_opening_and_exporting_a_released_folder_changes_no_file(path, tmp_path)
     before = files(tmp_path)
     read_quietly(copy)
     folders.read_summary(tmp_path, "old")
-    assert b"".join(results.export_summary(tmp_path, "old"))
+    assert b"".join(exports.export_summary(tmp_path, "old"))
     if Folder(copy).exists("rows"):  # an interrupted extension has only earlier rows
-        assert all(b"".join(results.export_rows(tmp_path, "old", form)) for form in ("csv", "parquet"))
+        assert all(b"".join(exports.export_rows(tmp_path, "old", form)) for form in ("csv", "parquet"))
     assert files(tmp_path) == before
 
 

@@ -10,7 +10,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, results
+from backend.jobs import exports, folders, results
 from engine import ENGINE_VERSION
 from engine.core.origin import Origin
 from engine.protocols.flooding import FLOODING
@@ -227,10 +227,10 @@ def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_ax
     warning = folders.format_warning_of(tmp_path, "old")
     assert "old definition of the healing times" in warning
     assert folder.engine != ENGINE_VERSION
-    lines = list(csv.DictReader(io.StringIO(b"".join(results.export_rows(tmp_path, "old", "csv")).decode())))
+    lines = list(csv.DictReader(io.StringIO(b"".join(exports.export_rows(tmp_path, "old", "csv")).decode())))
     assert [line["warnings"] for line in lines] == [f"Own. {warning}", warning]
     assert results.run(tmp_path, "old", 0).values == axes
-    (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "old", "parquet")))
+    (tmp_path / "rows.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "old", "parquet")))
     for name in ("old", "rows.parquet"):
         with pytest.warns(UserWarning, match="healing times|Own") as caught:
             found = read_sweep(tmp_path / name)
