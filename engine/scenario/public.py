@@ -7,6 +7,8 @@ this form.
 
 from typing import Any
 
+from engine.scenario.true_coordinates import with_relative_moves
+
 
 def public_scenario(document: dict[str, Any]) -> dict[str, Any]:
     """Return the scenario document without the origin of its network. The document need not be valid.
@@ -16,7 +18,7 @@ def public_scenario(document: dict[str, Any]) -> dict[str, Any]:
     """
     if "topology" not in document:
         return document
-    return document | {"topology": public_topology(document["topology"])}
+    return with_relative_moves(document) | {"topology": public_topology(document["topology"])}
 
 
 def public_topology(topology: Any) -> Any:

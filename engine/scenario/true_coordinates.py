@@ -3,11 +3,14 @@
 A scenario that states true coordinates for its nodes keeps them, because its random shadowing depends on them.
 """
 
+from contextlib import suppress
 from typing import Any
 
 from pydantic import ValidationError
 
+from engine.commands.registry import AnyCommand
 from engine.networks.geo_origin import ProjectedOrigin, is_far
+from engine.networks.topology import Topology
 
 
 def with_relative_moves(document: dict[str, Any]) -> dict[str, Any]:
@@ -19,20 +22,31 @@ def with_relative_moves(document: dict[str, Any]) -> dict[str, Any]:
     >>> with_relative_moves({"topology": {"origin": origin}, "events": [{"x": 465_010, "y": 5_247_020}]})["events"]
     [{'x': 10.0, 'y': 20.0}]
     """
-    match document:
-        case {"topology": {"origin": {"x": _} as fields}}:
-            try:
-                origin = ProjectedOrigin.model_validate(fields)
-            except ValidationError:  # the loader reports it
-                return document
-        case _:
-            return document
+    if (origin := projected_origin(document)) is None:
+        return document
     if isinstance(events := document.get("events"), list):
         document = document | {"events": [_relative_event(event, origin) for event in events]}
     if isinstance(mobility := document.get("mobility"), dict) and isinstance(mobility.get("paths"), dict):
         paths = {node: _relative_path(path, origin) for node, path in mobility["paths"].items()}
         document = document | {"mobility": mobility | {"paths": paths}}
     return document
+
+
+def projected_origin(document: Any) -> ProjectedOrigin | None:
+    """Return the origin of a scenario document's network, if it is a valid point of a projected map."""
+    match document:
+        case {"topology": {"origin": {"x": _} as fields}}:
+            with suppress(ValidationError):  # the loader reports it
+                return ProjectedOrigin.model_validate(fields)
+    return None
+
+
+def relative_command(command: AnyCommand, topology: Topology) -> AnyCommand:
+    """Return a live command with its true coordinates, if it has any, counted from the network's origin."""
+    origin = getattr(topology, "origin", None)
+    if isinstance(origin, ProjectedOrigin):
+        return command.model_copy(update=_relative_event(command.model_dump(include={"x", "y"}), origin))
+    return command
 
 
 def _relative_event(event: Any, origin: ProjectedOrigin) -> Any:

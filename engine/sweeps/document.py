@@ -19,6 +19,7 @@ from engine.documents.wording import one_of
 from engine.registry import plugins_among
 from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
+from engine.scenario.true_coordinates import with_relative_moves
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.goal import MetricName, SweepGoal
@@ -207,8 +208,10 @@ def _respelt_steps(steps: Steps) -> Steps:
 def _canonical(document: SweepDocument) -> dict[str, Any]:
     """Return the document as JSON data that is equal for equal sweeps: 10 for 10.0, and a base with its written fields."""
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude={"goal"})
-    with suppress(ScenarioError):  # the base may be valid only with values of the axes
-        tree["base"] = as_document(load_scenario(document.base))
+    # Coordinates such as UTM stay as they are written, because an axis may replace only x or only y.
+    if with_relative_moves(document.base) == document.base:
+        with suppress(ScenarioError):  # the base may be valid only with values of the axes
+            tree["base"] = as_document(load_scenario(document.base))
     plain: dict[str, Any] = json.loads(dump(tree))
     return plain
 

@@ -2,6 +2,7 @@
 
 import json
 import math
+import re
 
 import networkx as nx
 import pytest
@@ -12,8 +13,9 @@ from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
 from engine.scenario.read_file import open_file
-from engine.scenario.scenario import as_document
+from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import decode
+from engine.sweeps.document import load_sweep
 from engine.sweeps.public import public_sweep
 
 UTM = {"a": (465210.1, 5247130.0), "b": (465330.0, 5247190.7), "c": (465400.0, 5247020.0)}
@@ -116,6 +118,37 @@ def test_a_servers_sweep_has_no_true_coordinates():
         "topology": {},
         "events": [{"do": "move-node", "x": 10, "y": 10}],
     }
+
+
+MOVE = {"t": 0.5, "do": "move-node", "node": "a", "x": 465220, "y": 5247030}
+
+
+def site(**fields):
+    topology = open_file(TABLE.encode()).network.topology.model_dump(mode="json", exclude_defaults=True)
+    return {"version": 1, "topology": topology, "protocol": {"name": "flooding"}, **fields}
+
+
+@pytest.mark.parametrize(
+    ("axis", "point"),
+    [
+        ({"path": "events.0.x", "from": 465300, "to": 465400, "step": 50}, (90, 10)),
+        ({"path": "events.0.y", "values": [5247120.5]}, (10, 100.5)),
+        ({"path": "events.0", "values": [MOVE | {"x": 465300}]}, (90, 10)),
+        ({"path": "events", "values": [[MOVE | {"x": 465300}]]}, (90, 10)),
+    ],
+)
+def test_the_axes_of_a_sweep_may_have_true_coordinates_which_a_server_omits(axis, point):
+    document = {"version": 1, "base": site(events=[MOVE]), "axes": [axis]}
+    public = public_sweep(document)
+    assert not re.search(r"465\d{3}|5247\d{3}", json.dumps(public))
+    for sweep in map(load_sweep, (document, public)):
+        (move,) = load_scenario(sweep.document(0)).events
+        assert (move.x, move.y) == point
+
+
+def test_a_servers_sweep_keeps_relative_coordinates_on_its_axes():
+    axes = [{"path": "events.0.x", "values": [-50, 90]}]
+    assert public_sweep({"base": site(events=[MOVE | {"x": 0, "y": 0}]), "axes": axes})["axes"] == axes
 
 
 def test_degrees_in_pos_become_metres_around_an_origin():
