@@ -8,14 +8,14 @@ import inspect
 import re
 import sys
 from collections import deque
-from collections.abc import Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from contextlib import suppress
 from copy import copy
 from dataclasses import fields, is_dataclass
 from enum import Enum
 from functools import cached_property
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
-from typing import Any, NewType, get_args, get_origin
+from typing import Any, NewType, TypeAliasType, get_args, get_origin
 
 from engine.core.author_code.annotations import annotations_of, hints_from
 from engine.core.source import global_names, nested_codes, resolve_imports
@@ -64,6 +64,17 @@ class Annotations:
 def is_dispatcher(value: object) -> bool:
     """Return whether the value is a function with `functools.singledispatch`."""
     return isinstance(value, FunctionType) and {"dispatch", "registry"} <= vars(value).keys()
+
+
+def _is_own_alias(value: object) -> bool:
+    return isinstance(value, TypeAliasType) and own_modules.is_own(str(value.__module__))
+
+
+def _own_aliases(hints: Iterable[Any]) -> Iterator[Any]:
+    """Yield the results of the author's `type` statements that occur in these annotations."""
+    for hint in hints:
+        yield from filter(_is_own_alias, [get_origin(hint) or hint])
+        yield from _own_aliases(get_args(hint))
 
 
 def _is_plain(value: object) -> bool:
@@ -161,6 +172,10 @@ class Description:
             yield from self._class(value) if self._is_own(value) else ()
         elif isinstance(value, NewType):
             yield from self.of((repr(value), value.__supertype__))
+        elif _is_own_alias(value):
+            yield value.__name__
+            with suppress(NameError):  # it has a name that only a type checker imports
+                yield from self.of(hints_from({"": value.__value__}, {}))
         elif is_dispatcher(value):  # its closure has a cache
             yield from self.of(value.registry)
         elif isinstance(value, FunctionType) and self._is_own(value):
@@ -213,6 +228,10 @@ class Description:
                 constants = [x for x in code.co_consts if not isinstance(x, CodeType)]
                 yield from self.of((code.co_code, code.co_names, constants))
         yield from self.of((f.__defaults__, f.__kwdefaults__, vars(f)))
+        # The source shows only the name of an alias, but its value decides how an argument is sent.
+        hints = self._annotations.evaluated(f) if hasattr(f, "is_message") else {}
+        for alias in _own_aliases(hints.values()):
+            yield from self.of(alias)
         for cell in f.__closure__ or ():
             with suppress(ValueError):  # an empty cell
                 yield from self.of(cell.cell_contents)

@@ -141,6 +141,16 @@ def test_a_declaration_may_have_aliases_lazy_imports_and_annotations_for_a_type_
     assert ringcast.run(GRID, protocol=register(file)[0].name, engine=engine).digest == expected
 
 
+@pytest.mark.parametrize(("value", "annotation"), [("[1]", "list[Hops]"), ("Box(1)", "Box")])
+def test_the_hash_of_a_class_covers_the_value_of_an_alias(tmp_path, value, annotation):
+    hashes = set()
+    for kind in "int", "float":
+        text = sending(value, annotation, f"type Hops = {kind}\n@dataclass\nclass Box:\n    hops: Hops")
+        with imported(write(tmp_path / kind, {"mine.py": text})) as cls:
+            hashes.add(register(cls)[0].origin.digest)
+    assert len(hashes) == 2
+
+
 def test_an_alias_gives_a_parameter_its_range_and_its_help(tmp_path):
     top = "from typing import Annotated\ntype Chance = Annotated[float, 'how likely', (0, 1)]"
     (spec,) = register(write(tmp_path, {"mine.py": source(top=top, members="p: Chance = 0.5")}))
