@@ -191,9 +191,8 @@ class Types:
             frozen: list[Form] = []
             for form in self._forms(hint):
                 (frozen.append if FrozenDict in form.types else codec.allow)(form)
-            for (
-                form
-            ) in frozen:  # these get the last tags, because digests depend on the tags of all other types
+            # These get the last tags, because digests depend on the tags of all other types.
+            for form in frozen:
                 codec.allow(form)
         return self._known[hint]
 
