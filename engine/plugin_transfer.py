@@ -1,7 +1,7 @@
 """Sends a registered plug-in to another process, which needs neither the plug-in's file nor its package.
 
 A plug-in file is sent as source code, with its other modules. A protocol that Python code has registered, as in a
-notebook, is pickled by value (`engine.plugins.pickles`).
+notebook, is pickled by value (`engine.plugins.pickling`).
 """
 
 import base64
@@ -21,7 +21,8 @@ from engine.plugins import load, loops, pickles
 from engine.plugins.folder import remember_source
 from engine.plugins.loaded_source import source_of
 from engine.plugins.parts import own_functions
-from engine.plugins.relative_paths import RelativePaths
+from engine.plugins.pickling import Pickled
+from engine.plugins.storable import Storage
 from engine.plugins.used_source import Used, used_part
 
 
@@ -42,23 +43,23 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
         path = origin.file if for_storage else origin.path
         return identity | {"path": path, "text": origin.text, "is_answer": is_answer} | modules
     # Any other plug-in is pickled, and is sent with the source files of its functions and classes.
-    relative = RelativePaths() if for_storage else None
-    pickled = pickles.Pickled(spec, import_module(pickler), relative)
-    functions = [*filter(pickled.is_authors, own_functions(spec)), *pickled.functions]
+    storage = Storage() if for_storage else None
+    pickled = Pickled(spec, import_module(pickler), storage)
+    # `own_functions` also has a function of the script that only shares its name with an attribute, such as `publish`.
+    functions = [*filter(pickled.is_authors, () if storage else own_functions(spec)), *pickled.functions]
     homes = [sys.modules.get(x.__module__) for x in pickled.classes]
     homes += [module for module, _ in pickled.uses if for_storage]
     files = {f.__code__.co_filename: "" for f in functions}
     files |= {file: x.__name__ for x in homes if x and (file := vars(x).get("__file__"))}
     sources = {path: _text(path, functions) for path in files}
-    if relative:
-        sources = {path: _used_part(path, text, functions, pickled) for path, text in sources.items()}
-        # The hash of a lambda covers its whole line, which may have lost a part.
-        lambdas = (f for f in pickled.functions if f.__code__.co_name == "<lambda>")
-        if cut := {
-            f for f in lambdas if source_of(f).definition.strip() not in sources[f.__code__.co_filename]
-        }:
-            pickled = pickles.Pickled(spec, import_module(pickler), relative, without_source=cut)
-        sources = {relative.of(path, files[path]): text for path, text in sources.items()}
+    if storage:
+        sources = {path: _used_part(path, text, pickled, storage) for path, text in sources.items()}
+        # The hash covers the environment if the protocol keeps it, and a lambda's whole line, which may have lost a part.
+        lambdas = (f for f in functions if f.__code__.co_name == "<lambda>")
+        cut = {f for f in lambdas if source_of(f).definition.strip() not in sources[f.__code__.co_filename]}
+        if cut or storage.omits_environment:
+            pickled = Pickled(spec, import_module(pickler), storage, without_source=cut)
+        sources = {storage.paths.of(path, files[path]): text for path, text in sources.items()}
     sources = {path: text for path, text in sorted(sources.items()) if text}
     return identity | {"pickle": base64.b64encode(pickled.data).decode(), "sources": sources}
 
@@ -76,16 +77,16 @@ def _lost(path: str) -> str:
     return f"# {PurePath(path).name} had changed since it was imported, so its source is not stored.\n"
 
 
-def _used_part(path: str, text: str, functions: Sequence[FunctionType], pickled: pickles.Pickled) -> str:
+def _used_part(path: str, text: str, pickled: Pickled, storage: Storage) -> str:
     """Return the part of a file's text that the protocol uses."""
     if text == _lost(path):
         return text
-    local = [f for f in functions if f.__code__.co_filename == path]
+    local = [f for f in pickled.functions if f.__code__.co_filename == path]
     variables = {
         name: vars(module)[name] for module, name in pickled.uses if vars(module).get("__file__") == path
     }
     variables |= {x: f.__globals__[x] for f in local for x in global_names(f.__code__) & f.__globals__.keys()}
-    return used_part(text, Used([f.__code__ for f in local], pickled.classes, variables, pickled.constants))
+    return used_part(text, Used([f.__code__ for f in local], pickled.classes, variables, storage.constants))
 
 
 def unpack(plugin: Mapping[str, Any]) -> None:

@@ -33,11 +33,12 @@ def used_part(text: str, used: Used) -> str:
     own = {node: cls for x in statements for node, cls in _definitions(x, used)}
     kept = [x for x in statements if _assigned(x) & used.variables.keys() or own.keys() & ast.walk(x)]
     lines, numbers = text.split("\n"), {k for x in kept for k in _lines_of(x)}
+    for x in (*statements, *reversed(statements)):  # a semicolon may put other statements into these lines
+        numbers.update(() if numbers.isdisjoint(_lines_of(x)) else _lines_of(x))
     in_definitions = {k for node in own if not isinstance(node, ast.Lambda) for k in _lines_of(node)}
     for token in tokenize.generate_tokens(io.StringIO(text).readline):
         if token.type == tokenize.COMMENT and (number := token.start[0]) not in in_definitions:
             lines[number - 1] = lines[number - 1][: token.start[1]].rstrip()
-    # Other statements lose their literals too, because a semicolon may put them into the same line.
     foreign = {x: list(_foreign_literals(x, own, used.constants)) for x in statements}
     literals = [literal for found in foreign.values() for literal in found]
     for node, mask in sorted(literals, key=lambda x: (x[0].lineno, x[0].col_offset), reverse=True):
@@ -62,7 +63,7 @@ def _definitions(statement: ast.stmt, used: Used) -> Iterator[tuple[Any, type | 
         if isinstance(node, ast.ClassDef):
             first = _lines_of(node)[0]
             namesakes = (x for x in used.classes if x.__name__ == node.name)
-            yield from ((node, x) for x in namesakes if vars(x).get("__firstlineno__", first) == first)
+            yield from ((node, x) for x in namesakes if vars(x).get("__firstlineno__") == first)
         elif isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda):
             yield from ((node, None) for code in used.codes if _defines(node, code))
 
@@ -79,20 +80,20 @@ def _defines(node: ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda, code: Co
 
 
 def _foreign_literals(
-    node: Any, own: Mapping[Any, object], constants: Set[tuple[type, Any]], mask: str = "..."
+    node: Any, own: Mapping[Any, object], constants: Set[tuple[type, Any]]
 ) -> Iterator[tuple[Any, str]]:
     """Yield the literals outside the protocol's definitions that its pickle lacks, each with a text to replace it."""
     if isinstance(node, ast.Constant):
         if not (node.value in (None, ..., 0, 1, "") or (type(node.value), node.value) in constants):
-            yield node, mask
+            yield node, "..."
     elif isinstance(node, ast.JoinedStr | ast.TemplateStr):
-        yield node, mask
+        yield node, "..."
     elif node not in own:
         for child in ast.iter_child_nodes(node):
-            # A pattern allows no ellipsis.
-            yield from _foreign_literals(
-                child, own, constants, "0" if isinstance(node, ast.pattern) else mask
-            )
+            found = list(_foreign_literals(child, own, constants))
+            # A pattern allows no ellipsis, but a dotted name may replace each of its values.
+            is_in_pattern = isinstance(node, ast.pattern) and isinstance(child, ast.expr)
+            yield from [(child, "x.x")] if found and is_in_pattern else found
 
 
 def _replace(lines: list[str], node: Any, mask: str) -> None:

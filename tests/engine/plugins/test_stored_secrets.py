@@ -10,7 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.plugin_transfer import packed
 from engine.plugins.pickles import PYTHON, restored
 from engine.registry import add, register
-from tests.engine.plugins.folders import imported, in_a_new_process, run, write
+from tests.engine.plugins.folders import imported, in_a_new_process, job, run, write
 from tests.engine.plugins.support import GRID, SOURCE
 from tests.engine.plugins.test_class_mistakes import source
 from tests.engine.plugins.test_current_syntax import SYNTAX
@@ -28,6 +28,12 @@ LAYOUTS = {
     "unused class": source(top="class Settings:\n    password = 'hunter2'"),
     "replaced class": source("self.n = A()", top="class A:\n    password = 'hunter2'\nclass A:\n    pass"),
     "same line": source("self.n = N", top="N = 2; KEY = 'hunter2'"),
+    "statements that share lines": source("self.n = N", top="A = [\n 'hunter2']; N = 2; B = [\n 'hunter2']"),
+    "function named like an attribute": source(top="KEY = 'hunter2'\ndef deliver():\n    return KEY"),
+    "class replaced by a call": source(
+        "self.n = A()", top="class A:\n    password = 'hunter2'\nA = type('A', (), {})"
+    ),
+    "environment": source("self.n = int(environ.get('N', 2))", top="from os import environ"),
     "same assignment": source("self.n = N", top="N, KEY = 2, 'hunter2'"),
     "comment": source("self.n = N", top="N = 2  # hunter2"),
     "overwritten": source("self.n = N", top="N = 'hunter2'\nN = 2"),
@@ -39,7 +45,8 @@ LAYOUTS = {
         "self.n = f()", top="if len('hunter2'):\n    KEY = 'hunter2'\n    def f():\n        return 2"
     ),
     "pattern": source(
-        "self.n = f()", top="match 2:\n    case 'hunter2' | 2:\n        def f():\n            return 2"
+        "self.n = f()",
+        top="match 2:\n    case {'hunter2': -5, 'b': 7+8j} | 2:\n        def f():\n            return 2",
     ),
     "factory": source().partition("\n")[0] + "\n" + FACTORY.format(NESTED),
     "own module": source("self.n = ME.N", top="import sys\nME, N = sys.modules[__name__], 2"),
@@ -74,7 +81,8 @@ def assert_has_no_secret(plugin):
     assert pickle.dumps(PIN, 2)[2:-1] not in data
 
 
-def test_a_stored_class_has_no_unused_value_and_gives_the_same_run(tmp_path):
+def test_a_stored_class_has_no_unused_value_and_gives_the_same_run(tmp_path, monkeypatch):
+    monkeypatch.setenv("PASSWORD", SECRET)
     jobs, digests = {}, {}
     for k, (name, text) in enumerate((SYNTAX | LAYOUTS).items()):
         with imported(write(tmp_path / str(k), {"mine.py": text + UNUSED})) as cls:
@@ -91,7 +99,17 @@ def test_a_stored_class_has_no_unused_value_and_gives_the_same_run(tmp_path):
                 (plugin | {"python": "3.14"}, GRID),
                 digests[name],
             )
+    monkeypatch.delenv("PASSWORD")
     assert dict(zip(jobs, in_a_new_process(list(jobs.values())), strict=True)) == digests
+
+
+def test_a_worker_gets_the_environment_that_the_class_keeps(tmp_path, monkeypatch):
+    monkeypatch.setenv("N", "3")
+    with imported(write(tmp_path, {"mine.py": LAYOUTS["environment"]})) as cls:
+        (spec,) = register(cls)
+        jobs = [job(spec)]
+    monkeypatch.delenv("N")
+    assert in_a_new_process(jobs) == [spec.origin.digest]
 
 
 def test_a_stored_declaration_has_neither_unused_values_nor_the_environment(tmp_path, monkeypatch):
