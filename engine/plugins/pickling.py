@@ -28,7 +28,7 @@ from engine.plain.own_modules import Use
 from engine.plugins import loaded_source, loops, parts
 from engine.plugins.class_hash import Annotations, is_dispatcher
 from engine.plugins.pickles import _cached, _dispatcher, _make_class, _set_function
-from engine.plugins.storable import Storage, WholeScript, refuse_whole_script
+from engine.plugins.storable import Storage, WholeScript, refuse_unnamed
 from engine.plugins.type_pickles import TypePickles
 
 
@@ -64,7 +64,8 @@ class Pickled:
         except WholeScript as error:
             problem = f"it refers to all variables of {error}, which would be stored with the results"
             allowed = (
-                "code that names the variables that it uses, without keeping globals() or its own module"
+                "code that names the variables that it uses, as in `from settings import LIMIT`, without keeping "
+                "globals(), passing a module around, or importing a whole module inside a function"
             )
             raise ScenarioError("protocol", spec.name, allowed, problem) from None
         except Exception as error:  # an object can raise any error when it is pickled
@@ -96,9 +97,9 @@ class Pickled:
         done = 0
         while used := list(self._used)[done:]:
             done += len(used)
-            if self._storage:
-                refuse_whole_script(self._used.keys(), spec)
             pickler.dump([(module, name, vars(module)[name]) for module, name in used])
+        if self._storage:
+            refuse_unnamed(self._used, self.functions)
         pickler.dump(self._builtins)
         return data.getvalue()
 

@@ -3,13 +3,14 @@
 import dataclasses
 import os
 import pickle
-from collections.abc import MappingView, Set
-from types import CodeType
+from collections.abc import Iterable, MappingView
+from inspect import isclass, isroutine
+from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.declare import ProtocolSpec
 from engine.core.newer_types import DICTIONARIES
 from engine.core.origin import Origin
+from engine.core.source import nested_codes, string_literals
 from engine.plain import own_modules
 from engine.plain.own_modules import Use
 from engine.plugins.relative_paths import RelativePaths
@@ -58,10 +59,18 @@ class Storage:
         return None
 
 
-def refuse_whole_script(uses: Set[Use], spec: ProtocolSpec) -> None:
-    """Raise WholeScript if these are all attributes of the main program, or of the module that defines the protocol."""
-    path = spec.origin and spec.origin.path
-    for module in {module for module, _ in uses}:
-        is_script = module.__name__ == "__main__" or vars(module).get("__file__", "") == path
-        if is_script and uses >= set(own_modules.contents(module)):
+def refuse_unnamed(uses: Iterable[Use], functions: Iterable[FunctionType]) -> None:
+    """Raise WholeScript if a module's attribute is stored although none of the stored functions names it.
+
+    That happens to a module that counts whole, because the bytecode does not show which attributes are read.
+    """
+    codes = [code for f in functions for code in nested_codes(f.__code__)]
+    named = {"__name__"}.union(*(code.co_names for code in codes), *map(string_literals, codes))
+    for module, name in uses:
+        value = vars(module)[name]
+        is_imported = isinstance(value, ModuleType) or (
+            (isroutine(value) or isclass(value))
+            and not own_modules.is_own(getattr(value, "__module__", None) or "builtins")
+        )
+        if name not in named and not is_imported:
             raise WholeScript(module.__name__)

@@ -128,3 +128,16 @@ def test_a_protocol_that_keeps_its_whole_script_is_not_stored(tmp_path, top, val
     file = write(tmp_path, {"mine.py": source(f"self.n = {value}", top=f"{UNUSED}N = 2\n{top}")})
     with imported(file) as cls, pytest.raises(ScenarioError, match="refers to all variables of mine"):
         stored(cls)
+
+
+@pytest.mark.parametrize("line", ["import settings; self.n = settings.N", "self.n = [kept][0].N"])
+@pytest.mark.parametrize("unused", [f"KEY = {SECRET!r}", f"def key(): return {SECRET!r}", ""])
+def test_a_module_that_counts_whole_is_stored_only_if_the_protocol_uses_all_of_it(tmp_path, line, unused):
+    settings = f"import math\nfrom math import sqrt\nN = 2\n{unused}\n"
+    file = write(tmp_path, {"mine.py": source(line, top="import settings as kept"), "settings.py": settings})
+    with imported(file) as cls:
+        if unused:
+            with pytest.raises(ScenarioError, match="refers to all variables of settings"):
+                stored(cls)
+        else:
+            assert "N = 2" in stored(cls)["sources"]["settings.py"]
