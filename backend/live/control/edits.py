@@ -17,7 +17,7 @@ from engine.core.errors import ScenarioError
 from engine.run.interactive.in_flight import aimed
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
-from engine.scenario.scenario import Scenario, Variant
+from engine.scenario.scenario import Scenario, Variant, load_event
 
 
 async def command(session: Session, event: dict[str, Any], seq: int | None = None) -> int:
@@ -29,7 +29,8 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
 
     def give(run: Run) -> int:
         """Apply the command to this run, and return its index in the scenario's events."""
-        return run.command(event) if seq is None else run.take(aimed(run, event, seq))
+        parsed = load_event({**event, "t": run.now}) if seq is None else aimed(run, event, seq)
+        return run.take(parsed, session.main.size.check)
 
     main = session.main
     session.playback.check(Trigger.COMMAND)

@@ -22,6 +22,7 @@ from backend.live.timeline.branches import Branch, Branches
 from backend.live.timeline.session_start import Start
 from backend.live.timeline.snapshot_cache import Prepared, PreparedRun, key_of
 from backend.live.timeline.snapshots import LAST_S, Snapshots, is_fast_forwarding
+from backend.live.tracks.document_size import DocumentSize
 from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
 from engine.core.errors import PluginError, ProtocolBug
@@ -76,6 +77,7 @@ class Track:
         if run.now > 0.0:
             self.snapshots.played(START_S)
         self.slices = Slices(settings.slice_s, shared.load)
+        self.size = DocumentSize(settings)
         self.changed = True  # since it was last written to disk
         self._document = (run.scenario, as_document(run.scenario))
 
