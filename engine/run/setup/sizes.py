@@ -1,8 +1,8 @@
 """Chooses the sizes of a protocol's tables from the scenario (see `engine.core.demand`), and warns of too small tables.
 
 Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. Such a
-command therefore writes the sizes into the document. Finding out whether it changes them means going through all commands
-of the run, so in a long schedule the first command writes them in any case.
+command therefore writes the sizes into the document. Finding out whether it changes them means going through all events and
+faults of the run, so if there are many, the first command writes them in any case.
 
 Outages that mobility or a trace causes are not known in advance, so they do not enlarge the `store` of Phoenix and
 MFT-PubSub. If a scenario corrupts memory or messages, or injects messages, `recent` does not grow, and the `memory` and
@@ -42,7 +42,7 @@ MORE_RECORDS = 64  # room for subscriptions that are yet to come
 SIZE_OF_RECORDS = Size(lambda demand: demand.subscriptions + MORE_RECORDS)
 ECHO_HOPS = 2  # a neighbour sends a flood back
 LONG_SCHEDULE = 2_000
-"""With more commands, including generated commands, a live command does not compute the sizes again."""
+"""With more events and faults of storms, a live command does not compute the sizes again."""
 
 
 class ScenarioDemand:
@@ -69,9 +69,12 @@ class ScenarioDemand:
 
     @property
     def is_long(self) -> bool:
-        """Whether the events, the workload and the expected faults of storms are more than LONG_SCHEDULE commands."""
+        """Whether the events and the expected faults of storms are more than LONG_SCHEDULE commands.
+
+        The workload does not count, because many runs have much traffic, and written sizes do not follow later edits.
+        """
         events, duration_s = self._scenario.events, self._scenario.duration_s
-        room = LONG_SCHEDULE - len(events) - len(self._workload)
+        room = LONG_SCHEDULE - len(events)
         storms = (event for event in events if type(event) is Storm)
         return room < 0 or room < sum((s.duration_s or duration_s) * sum(s.rates.values()) for s in storms)
 

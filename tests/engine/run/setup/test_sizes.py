@@ -87,6 +87,13 @@ def test_a_live_command_does_not_go_through_a_long_schedule_and_replays_exactly(
     assert (replay.params, replay.digest) == (run.params, run.digest)
 
 
+def test_much_traffic_is_no_reason_for_a_live_command_to_write_sizes():
+    workload = {"publishers": 1, "subscribers": 1, "rate_per_s": 1}
+    run = play(document("mpl", {"kind": "line", "n": 3}, [], 2_500, workload=workload), 1)
+    run.command({"do": "note", "text": "x"})
+    assert run.scenario.protocol.params == {}
+
+
 def test_a_time_that_a_live_command_has_fixed_is_no_longer_listed_as_automatic():
     slow = {"radio": {"kind": "ideal", "delay_s": 2}}
     run = play(document("flooding", GRID, [publish("0", 5)]) | slow, 5)
