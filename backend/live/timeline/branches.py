@@ -183,7 +183,8 @@ class Branches:
         if len(others) > MAX_BRANCHES:
             allowed = f"at most {MAX_BRANCHES} other branches; {remedy}"
             raise ScenarioError("branches", len(others), allowed, "no room for another branch")
-        kept = with_ancestors([to, *others, *self.undone])
+        # The redo stack does not count: a fork or a switch clears it, and it has few commands of its own.
+        kept = with_ancestors([to, *others])
         if (unshared := sum(len(b.scenario.events) - b.common(to) for b in kept)) > MAX_UNSHARED:
             allowed = f"at most {MAX_UNSHARED:,} commands on other branches; {remedy}"
             raise ScenarioError("branches", unshared, allowed, "no room for the commands of all branches")

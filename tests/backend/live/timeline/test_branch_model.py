@@ -299,3 +299,13 @@ def test_branches_are_stored_whole_and_too_many_commands_are_refused(monkeypatch
     kept.fork(empty, 0)
     stored_branches.restore(restored, stored_branches.store(kept))
     assert [(branch.name, len(branch.scenario.events)) for branch in restored.others] == [("long", 6_000)]
+
+
+def test_the_redo_stack_does_not_keep_a_branch_from_starting(monkeypatch):
+    monkeypatch.setattr(branches, "MAX_UNSHARED", 10)
+    empty = load_scenario(RING)
+    kept = Branches(Branch(empty.model_copy(update={"events": (Note.at(1.0, text="x"),) * 5}), 1, 0))
+    for _ in range(3):
+        kept.undo(kept.current.without_latest())
+    kept.fork(empty, 0)
+    assert ([len(branch.scenario.events) for branch in kept.others], kept.undone) == ([5], [])
