@@ -248,6 +248,16 @@ test('a long link can be shortened, and opens the same run @slow', async ({ page
   await expect(friend).toHaveURL(url)
 })
 
+test('a link that is too long for a browser is shortened at once', async ({ page }) => {
+  await page.route('**/api/moments', async (route) => {
+    const made = (await (await route.fetch()).json()) as object
+    await route.fulfill({ json: { ...made, length: 2 ** 21 } })
+  })
+  await openMesh(page)
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByTestId('share-url')).toHaveValue(/\/s\/[\w-]+/)
+})
+
 test('a run is exported as SVG, PNG, a video and a citation that reproduces its digest @slow', async ({
   page,
 }) => {
