@@ -196,7 +196,9 @@ def _signature(cls: type, name: str, method: FunctionType) -> Signature:
     except (NameError, TypeError) as error:
         problem = f"an annotation of the message {name} cannot be read: {error}"
         raise PluginError(
-            *place_of(cls, name), problem, "Define or import that type at the top level"
+            *place_of(cls, name),
+            problem,
+            "Define or import that type at the top level, outside `if TYPE_CHECKING:`",
         ) from None
 
 
