@@ -12,6 +12,7 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
+from engine.run.run import Run
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import decode
@@ -144,6 +145,15 @@ def test_the_axes_of_a_sweep_may_have_true_coordinates_which_a_server_omits(axis
     for sweep in map(load_sweep, (document, public)):
         (move,) = load_scenario(sweep.document(0)).events
         assert (move.x, move.y) == point
+
+
+def test_a_live_command_may_have_true_or_relative_coordinates():
+    live = Run(load_scenario(site()), engine="interpreted")
+    live.command({"do": "move-node", "node": "a", "x": 465220, "y": 5247030})
+    live.command({"do": "add-node", "id": "d", "x": 465230, "y": 5247040})
+    live.command({"do": "move-node", "node": "b", "x": 30, "y": 30})
+    live.command({"do": "fail-node", "nodes": ["c"]})
+    assert [(event.x, event.y) for event in live.scenario.events[:3]] == [(10, 10), (20, 20), (30, 30)]
 
 
 def test_a_servers_sweep_keeps_relative_coordinates_on_its_axes():
