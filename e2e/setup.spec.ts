@@ -13,6 +13,7 @@ import {
   openNetworks,
   openScenario,
   setupPanel,
+  switchOff,
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
@@ -274,7 +275,15 @@ test('recorded paths move the nodes of the present network @slow', async ({ page
   await entry(page, 'Recorded paths').click()
   const buffer = Buffer.from('0 0 0 30 50 0\n0 10 0 30 10 40\n')
   await page.getByTestId('movements').setInputFiles({ name: 'two.movements', mimeType: 'text/plain', buffer })
-  await expect(panel.getByRole('checkbox', { name: /^Move the nodes of this network/ })).toBeChecked()
+  const keepsNetwork = panel.getByRole('checkbox', { name: /^Move the nodes of this network/ })
+  await expect(keepsNetwork).toBeChecked()
+  // The choice outlasts a command that is given while the panel is closed.
+  await keepsNetwork.uncheck()
+  await page.keyboard.press('Escape')
+  await switchOff(page, '1')
+  await openCondition(page, 'Movement')
+  await expect(keepsNetwork).not.toBeChecked()
+  await keepsNetwork.check()
   await startRun(page)
   expect(await scenarioOf(page)).toMatchObject({ topology, mobility: { kind: 'trace' } })
 })

@@ -20,8 +20,10 @@ export class MovementFile {
   name = $state('')
   reading = $state.raw<FileReading | null>(null)
   readonly movements = $derived(this.reading?.network ?? null)
+  /** Every command renews `present`, which must not reset the user's choice below. */
+  private readonly presentNodes = $derived.by(() => this.present().ids.length)
   /** The nodes of the present network take these paths. */
-  keepsNetwork = $derived.by(() => this.movements?.facts.nodes === this.present().ids.length)
+  keepsNetwork = $derived(this.movements?.facts.nodes === this.presentNodes)
   /** Of the file's own network, m. */
   range = $derived((this.movements?.topology['range_m'] as number | undefined) ?? null)
   /** The server's answer when it was asked to assign these movements to the present nodes. */
@@ -45,7 +47,7 @@ export class MovementFile {
 
   /** The present network has a node for every path. */
   get fits(): boolean {
-    return this.movements !== null && this.movements.facts.nodes <= this.present().ids.length
+    return this.movements !== null && this.movements.facts.nodes <= this.presentNodes
   }
 
   /** When the last node arrives, s. */
