@@ -143,18 +143,6 @@ test('the standalone HTML file reads a workbook, a table in Windows-1252 and tim
   await choose('rooms.csv', Buffer.from('source;target\nKüche;Mühle\n', 'latin1'))
   await expect(panel.getByTestId('network-facts')).toContainText('2 nodes, 1 link')
   await expect(panel).toContainText('Read as Windows-1252')
-  // Two place names in each of the encodings that need further codecs of Python.
-  for (const [encoding, names] of [
-    ['Shift JIS', '938c8b9e2c91e58de3'],
-    ['GB 18030', 'b1b1bea92cc9cfbaa3'],
-    ['Windows-949', 'bcadbfef2cbacebbea'],
-  ] as const) {
-    await choose(
-      'towns.csv',
-      Buffer.concat([Buffer.from('source,target\n'), Buffer.from(`${names}0a`, 'hex')]),
-    )
-    await expect(panel).toContainText(`Read as ${encoding}`)
-  }
   await choose('walk.csv', Buffer.from('time,id,x,y\n2024/3/14 11:59 AM,a,0,0\n2024/3/14 12:01 PM,a,5,0\n'))
   await expect(panel).toContainText('Its nodes move for 120 seconds')
 })

@@ -13,11 +13,12 @@ _GUESSED = {
     "utf-32-le": "UTF-32",
     "utf-32-be": "UTF-32",
     "cp1252": "Windows-1252",
-    "cp932": "Shift JIS",
-    "gb18030": "GB 18030",
-    "cp949": "Windows-949",
 }
-"""The names that a note gives them. With cp1250 or cp1251 as further candidates, short tables in cp1252 are garbled."""
+"""The names that a note gives them.
+
+A table has too few words to tell legacy encodings apart. With cp1250, cp1251, cp932, gb18030 or cp949 as a further
+candidate, some tables in cp1252 are garbled.
+"""
 _LINE_END = re.compile("\r\r\n|\r\n?")  # Python's csv module can write the first form on Windows.
 _END_OF_FILE = "\x1a"
 """What DOS programs and `copy a+b` append."""
