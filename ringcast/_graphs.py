@@ -5,7 +5,6 @@ Pictures draw the y axis of `pos` downwards, so they mirror a plot of Matplotlib
 
 from __future__ import annotations
 
-import math
 import sys
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
@@ -19,12 +18,12 @@ from engine.networks.explicit import SIGNALS
 from engine.networks.formats.attributes import BY_ATTRIBUTE, Unused, link_advice
 from engine.networks.formats.defaults import networkx_defaults, with_defaults
 from engine.networks.formats.edge_ratios import EdgeRatios
-from engine.networks.formats.geography import check_not_degrees, flat, origin_of, places_at
 from engine.networks.formats.own_files import OWN_UNIT
 from engine.networks.formats.radio_values import RadioValues
-from engine.networks.geo_origin import GeoOrigin, ProjectedOrigin
+from engine.networks.geo_origin import ProjectedOrigin
 from engine.run import views
 from engine.run.simulation.simulation import Simulation
+from ringcast._graph_positions import positions_of
 from ringcast._labels import Labels, builtin, text_of
 
 if TYPE_CHECKING:
@@ -55,7 +54,7 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
             allowed = f'labels of 1 to {MAX_ID} printable characters other than "*", as after {RELABEL}'
             raise ScenarioError(path, node_id, allowed, "this label cannot be the id of a node")
         by_id[node_id] = label
-    positions, origin = _positions(graph, [], path)
+    positions, origin = positions_of(graph, [], path)
     nodes = [{"id": node_id, **position} for node_id, position in zip(by_id, positions, strict=True)]
     unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
     of_nodes, of_links = _radio_values(graph, [], path)
@@ -63,35 +62,6 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
     # Latitudes and longitudes of only some nodes give a drawing, which has no place on the Earth.
     site = {"origin": origin.model_dump()} if origin and (unit or isinstance(origin, ProjectedOrigin)) else {}
     return {"kind": "explicit", "nodes": nodes, **unit, **site, **of_links}
-
-
-def _positions(
-    graph: nx.Graph[Any], notes: list[str], path: str = "topology"
-) -> tuple[list[dict[str, float]], GeoOrigin | ProjectedOrigin | None]:
-    """Return each node's coordinates, and the origin that they count from if `pos` has degrees or is on a map.
-
-    The rules are those for files. Remarks go to `notes`. Raises: ScenarioError
-    """
-    positions = [
-        _coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")
-        for label, data in graph.nodes(data=True)
-    ]
-    placed = [position for position in positions if position]
-    points = [(position["x"], position["y"]) for position in placed]
-    may_be_degrees = points and OWN_UNIT not in graph.graph
-    origin: GeoOrigin | ProjectedOrigin | None
-    if may_be_degrees and (places := places_at(points)):
-        notes.append("degrees: pos was read as longitude and latitude")
-        origin, points = origin_of(places), flat(places)
-    elif origin := ProjectedOrigin.of(points):
-        points = [origin.relative(*point) for point in points]
-    elif may_be_degrees:
-        check_not_degrees(
-            points, path, "degrees in pos for all nodes, or metres counted from one of the nodes"
-        )
-    for position, point in zip(placed, points, strict=True):
-        position["x"], position["y"] = point
-    return positions, origin
 
 
 def _radio_values(
@@ -134,22 +104,11 @@ def _plain(attributes: dict[Any, Any]) -> dict[str, Any]:
 def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
     """Return notes on degrees, on missing or unusable radio values, and on ignored attributes of links."""
     unused, notes = Unused(), list[str]()
-    _positions(graph, notes)
+    positions_of(graph, notes)
     _radio_values(graph, notes)
     for *_, data in graph.edges(data=True):
         unused.link(_plain(data), is_measured=True)
     return notes + link_advice(unused.of_links, BY_ATTRIBUTE)
-
-
-def _coordinates(position: Any, path: str) -> dict[str, float]:
-    """Convert a node's attribute `pos` to a dict of x, y and perhaps z; None gives an empty dict. Raises: ScenarioError"""
-    if position is None:
-        return {}
-    position = builtin(position)
-    numbers = list(map(builtin, position)) if isinstance(position, list | tuple) else []
-    if len(numbers) not in (2, 3) or not all(type(x) in (int, float) and math.isfinite(x) for x in numbers):
-        raise ScenarioError(path, position, "two or three finite numbers", "not a position")
-    return dict(zip("xyz", numbers, strict=False))
 
 
 def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable]]:

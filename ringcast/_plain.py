@@ -18,8 +18,9 @@ from engine.plugins.classes import is_protocol_class
 from engine.registry import protocols, register
 from engine.scenario.parameters import spelt
 from ringcast._frames import as_rows, is_frame
+from ringcast._graph_positions import refuse_degrees
 from ringcast._graphs import as_topology, is_graph
-from ringcast._inputs import FIELDS, Inputs
+from ringcast._inputs import FIELDS, Inputs, data_of, is_file
 from ringcast._labels import Labels, builtin
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
@@ -51,6 +52,9 @@ class Converter:
         for name, value in {"version": 1, **{k: x for k, x in fields.items() if x is not None}}.items():
             if name not in (*FIELDS, *OPTIONS):
                 document[name] = self.value(value, str(name))
+        # A stored scenario keeps its results, so only a network that was just imported is checked.
+        if is_graph(data_of(topology := fields.get("topology"))) or is_file(topology):
+            refuse_degrees(document)
         return document
 
     def value(self, value: Any, path: str) -> Any:  # noqa: C901

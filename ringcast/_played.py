@@ -24,7 +24,7 @@ from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
-from engine.scenario.true_coordinates import has_true_coordinates
+from engine.scenario.true_coordinates import link_warnings
 from ringcast._documents import Request
 from ringcast._labels import ByLabel
 from ringcast._messages import warn
@@ -145,11 +145,8 @@ class Played:
 
     def link(self) -> str:
         """The share link at the default address."""
-        if has_true_coordinates(as_document(self.run.scenario)):
-            warn(
-                "the link contains x and y as the scenario has them, and they may reveal where the nodes are; "
-                "count them from a point nearby"
-            )
+        for warning in link_warnings(as_document(self.run.scenario)):
+            warn(warning)
         return f"{PAGE}#{self.fragment()}"
 
     def deliveries(self) -> list[tuple[Any, ...]]:

@@ -47,7 +47,8 @@ from engine.run.run import Run
 from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.proposal import PROPOSED_TOPOLOGY, proposed_scenario
-from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
+from engine.scenario.scenario import ProtocolChoice, Scenario, as_document, load_scenario
+from engine.scenario.true_coordinates import link_warnings
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
@@ -266,6 +267,7 @@ def _link(args: argparse.Namespace) -> int:
     link = share_links.make_link(run)
     if args.question is not None:
         link = share_links.moment_link(link.fragment, args.question)
+    print_notes(f"warning: {warning}" for warning in link_warnings(as_document(run.scenario)))
     print(link.fragment)
     return 0
 

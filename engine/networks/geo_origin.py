@@ -12,6 +12,8 @@ EARTH_M = 6_371_009.0
 DEGREE_M = EARTH_M * math.pi / 180
 FAR_M = 20_000
 """Positions that are all so far from 0, 0 are taken as the coordinates of a map."""
+_LEAST_EASTING_M = 160_000
+"""No point of UTM is nearer to 0, 0, and no radio on the ground reaches so far."""
 _DECIMALS = 8
 """Up to the limit for coordinates, rounding to these decimals removes the error of floating-point numbers."""
 
@@ -67,6 +69,11 @@ class ProjectedOrigin(Part):
         """Whether the point is so near the origin that it has true coordinates. Its relative coordinates never are."""
         return 2 * math.hypot(x - self.x, y - self.y) < math.hypot(self.x, self.y)
 
+    def is_local(self, x: float, y: float) -> bool:
+        """Whether the point lies so near 0, 0, and so far from the origin, that it cannot have true coordinates."""
+        is_on_map = math.hypot(self.x, self.y) >= _LEAST_EASTING_M and min(abs(self.x), abs(self.y)) >= FAR_M
+        return is_on_map and math.hypot(x, y) < FAR_M
+
     def relative(self, x: float, y: float) -> tuple[float, float]:
         """Return true coordinates as counted from the origin."""
         return round(x - self.x, _DECIMALS), round(y - self.y, _DECIMALS)
@@ -74,6 +81,21 @@ class ProjectedOrigin(Part):
     def true(self, x: float, y: float) -> tuple[float, float]:
         """Return the true coordinates of a point that is counted from the origin."""
         return round(x + self.x, _DECIMALS), round(y + self.y, _DECIMALS)
+
+
+def is_zero_unknown(points: Sequence[tuple[float, float]], origin: object = None) -> bool:
+    """Return whether the points include 0, 0 as the mark of a missing fix, because others lie on a map such as UTM.
+
+    `origin` is that of the network to which the points belong, if there is such a network.
+
+    >>> is_zero_unknown([(0, 0), (465_210, 5_247_130)]), is_zero_unknown([(0, 0), (30_000, 40_000)])
+    (True, False)
+    """
+    known = [point for point in points if any(point)]
+    site = origin if isinstance(origin, ProjectedOrigin) else ProjectedOrigin.of(known)
+    if site is None or len(known) == len(points):
+        return False
+    return site.is_local(0, 0) and any(site.is_near(*point) for point in known)
 
 
 def is_far(points: Sequence[tuple[float, float]]) -> bool:

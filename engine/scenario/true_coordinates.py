@@ -57,21 +57,31 @@ def _relative_event(event: Any, origin: ProjectedOrigin) -> Any:
 
 
 def _relative_path(path: Any, origin: ProjectedOrigin) -> Any:
-    if isinstance(path, list) and all(map(_is_waypoint, path)) and path and origin.is_near(*path[0][1:]):
-        return [[t, *origin.relative(x, y)] for t, x, y in path]
+    if _is_path(path) and any(origin.is_near(x, y) for _, x, y in path):
+        # A relative waypoint among true waypoints stays, because it would otherwise become the negated origin.
+        return [[t, x, y] if origin.is_local(x, y) else [t, *origin.relative(x, y)] for t, x, y in path]
     return path
+
+
+def _is_path(path: Any) -> bool:
+    return isinstance(path, list) and all(map(_is_waypoint, path))
 
 
 def _is_waypoint(stop: Any) -> bool:
     return isinstance(stop, list) and len(stop) == 3 and all(type(value) in (int, float) for value in stop)
 
 
-def has_true_coordinates(document: dict[str, Any]) -> bool:
-    """Return whether the nodes or the paths of a valid scenario lie so far from 0, 0 that a link reveals their site.
+def link_warnings(document: dict[str, Any]) -> list[str]:
+    """Return a warning if the nodes or the paths of a valid scenario lie so far from 0, 0 that a link reveals their site.
 
     `frontend/src/share/PositionsNote.svelte` applies the same rule.
     """
     nodes = [(v["x"], v["y"]) for v in document["topology"].get("nodes", ()) if "x" in v]
     stops = [(x, y) for path in document.get("mobility", {}).get("paths", {}).values() for _, x, y in path]
     # 0, 0 is a position without a fix.
-    return any(is_far([point for point in points if any(point)]) for points in (nodes, stops))
+    if not any(is_far([point for point in points if any(point)]) for points in (nodes, stops)):
+        return []
+    return [
+        "the link contains x and y as the scenario has them, and they may reveal where the nodes are; "
+        "count them from a point nearby"
+    ]

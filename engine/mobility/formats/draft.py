@@ -19,7 +19,7 @@ from engine.networks.formats import draft as network_draft
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.geography import around, check_not_degrees, flat, origin_of
-from engine.networks.geo_origin import AnyOrigin, GeoOrigin, Place, ProjectedOrigin
+from engine.networks.geo_origin import AnyOrigin, GeoOrigin, Place, ProjectedOrigin, is_zero_unknown
 
 
 class Stop(NamedTuple):
@@ -142,13 +142,32 @@ class Draft:
         allowed = "a table of time, id, latitude and longitude; or metres with at most two decimals"
         check_not_degrees(points, name, allowed)
 
-    def _count_from_origin(self) -> None:
+    def _leave_out_unknown_positions(self) -> None:
+        """Remove the waypoints at 0, 0 among coordinates such as UTM. A node waits at its first known position."""
+        points = [(stop.x, stop.y) for path in self.stops.values() for stop in path]
+        if not is_zero_unknown(points, self.origin):
+            return
+        self.notes.append(f"positions left out, because 0, 0 means unknown: {points.count((0, 0)):,}")
+        for node, path in list(self.stops.items()):
+            known = [stop for stop in path if stop.x or stop.y]
+            if not known:
+                del self.stops[node]
+            elif known[0].t > path[0].t:
+                path[:] = [known[0]._replace(t=path[0].t), *known]
+            else:
+                path[:] = known
+
+    def _count_from_origin(self, name: str) -> None:
         """Make coordinates such as UTM relative to the given network's origin, or to the corner of all paths."""
         points = [(stop.x, stop.y) for path in self.stops.values() for stop in path]
         if self.nodes is None and self.origin is None:
             self.origin = ProjectedOrigin.of(points)
         origin = self.origin
         if isinstance(origin, ProjectedOrigin) and any(origin.is_near(*point) for point in points):
+            if local := next((point for point in points if origin.is_local(*point)), None):
+                allowed = "only the map's coordinates, with 0, 0 for an unknown position; or only relative coordinates"
+                problem = "a position near 0, 0 among the coordinates of a map"
+                raise ScenarioError(name, f"{local[0]:.15g} {local[1]:.15g}", allowed, problem)
             for path in self.stops.values():
                 path[:] = [Stop(t, *origin.relative(x, y)) for t, x, y in path]
 
@@ -157,6 +176,8 @@ class Draft:
         # A table's reader has checked the unit, but without the network's origin.
         if not self.in_degrees and (isinstance(self.origin, GeoOrigin) or not self.read_as):
             self._check_metres(name)
+        if not self.in_degrees:
+            self._leave_out_unknown_positions()
         # Map the number of each node that has waypoints to its id: from the given network, or else from the file.
         ids = {
             index: self.names.get(index, str(index)) if self.nodes is None else self.nodes[index]
@@ -165,7 +186,7 @@ class Draft:
         if self.nodes is not None and 0 < len(ids) < len(self.nodes):
             self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
         if not self.in_degrees:
-            self._count_from_origin()
+            self._count_from_origin(name)
         if isinstance(self.origin, GeoOrigin) and not self.in_degrees:
             self.notes.append(f"x and y were read as metres to the east and south of {self.origin}")
         network = network_draft.Draft(

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
-from engine.networks.formats.geography import check_not_degrees, extent_of, is_site
+from engine.networks.formats.geography import NOT_AS_DEGREES, check_not_degrees, extent_of, is_site
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
@@ -103,7 +103,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
         allowed = "columns called longitude and latitude for degrees, or x_m and y_m for metres"
         check_not_degrees(area.points, table.name, allowed)
         if is_titled and area.resembles_degrees:
-            notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
+            notes.append(NOT_AS_DEGREES)
         return known
     return _as_degrees(table, known, area, is_titled, notes)
 

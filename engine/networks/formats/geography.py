@@ -21,6 +21,7 @@ POLAR = 75
 CELLS_PER_NODE = 4
 LEAST_SHARE = 0.25
 """A true map is readable if the occupied grid cells are at least this share of the distinct positions."""
+NOT_AS_DEGREES = "x and y were read as metres; call them longitude and latitude if they are degrees"
 
 _DEGREES = re.compile(r"\s*+([+-]?[\d.,]{1,40}+(?:e[+-]?\d{1,3})?)\s*+°?\s*+([NESW]?)\s*+", re.IGNORECASE)
 
@@ -77,6 +78,24 @@ def places_at(points: Sequence[tuple[float, float]]) -> list[Place] | None:
     return places if len(places) == len(points) else None
 
 
+def may_be_degrees(points: Sequence[tuple[float, float]]) -> bool:
+    """Return whether x and y may be the degrees of a region: a small area far from 0, 0, or one with fine decimals.
+
+    >>> may_be_degrees([(11.5755, 48.1372), (13.4, 52.5)]), may_be_degrees([(10, 40), (20, 50)])
+    (True, False)
+    """
+    if not (known := [point for point in points if any(point)]):
+        return False
+    lesser, greater = sorted(max(map(abs, axis)) for axis in zip(*known, strict=True))
+    factor = 3 if any(is_precise(*point) for point in known) else 20
+    return lesser <= 90 and 1 < greater <= 180 and 0 < factor * extent_of(known) < greater
+
+
+def is_precise(x: float, y: float) -> bool:
+    """Return whether both coordinates have more decimals than people give to metres."""
+    return round(x, 2) != x and round(y, 2) != y
+
+
 def check_not_degrees(points: Sequence[tuple[float, float]], where: str, allowed: str) -> None:
     """Raise ScenarioError if most x and y that would be read as metres look like the degrees of one site.
 
@@ -88,7 +107,7 @@ def check_not_degrees(points: Sequence[tuple[float, float]], where: str, allowed
         return
     middle_x, middle_y = map(median_low, zip(*known, strict=True))
     near = [(x, y) for x, y in known if abs(x - middle_x) < 0.5 and abs(y - middle_y) < 0.5]
-    precise = sum(round(x, 2) != x and round(y, 2) != y for x, y in near)
+    precise = sum(is_precise(*point) for point in near)
     if 4 * len(near) < 3 * len(known) or 2 * precise <= len(near):
         return
     lesser, greater = sorted((middle_x, middle_y))

@@ -4,7 +4,7 @@
 
   type Point = readonly [number, number]
 
-  /** The rule of `has_true_coordinates` in engine/scenario/true_coordinates.py. */
+  /** The rule of `link_warnings` in engine/scenario/true_coordinates.py. */
   const FAR_M = 20_000
 
   function isFar(points: Point[]): boolean {

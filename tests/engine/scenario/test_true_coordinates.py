@@ -8,9 +8,11 @@ import networkx as nx
 import pytest
 
 import ringcast
+from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.registry import write_network
+from engine.networks.geo_origin import ProjectedOrigin
 from engine.networks.topology import load_topology
 from engine.run.run import Run
 from engine.scenario.read_file import open_file
@@ -18,6 +20,8 @@ from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import decode
 from engine.sweeps.document import load_sweep
 from engine.sweeps.public import public_sweep
+from ringcast._graphs import as_topology, ignored_link_properties
+from ringcast._labels import Labels
 
 UTM = {"a": (465210.1, 5247130.0), "b": (465330.0, 5247190.7), "c": (465400.0, 5247020.0)}
 RELATIVE = [(0.1, 110), (120, 170.7), (190, 0)]
@@ -189,3 +193,65 @@ def test_an_error_names_the_field_of_either_kind_of_origin(origin, path):
             {"kind": "explicit", "nodes": [{"id": "a", "x": 0, "y": 0}], "range_m": 1, "origin": origin}
         )
     assert caught.value.path == f"topology.origin.{path}"
+
+
+def test_a_node_without_a_fix_has_no_position_on_a_map():
+    file = open_file(f"{TABLE}d,0,0\n".encode()).network
+    assert (points(file.topology), file.topology.origin.model_dump()) == (RELATIVE, ORIGIN)
+    assert "nodes without a position left out: 1 (d)" in file.notes
+    topology = load_topology(as_topology(graph_with(UTM | {"d": (0, 0)}), Labels(), "topology"))
+    assert points(topology) == [*RELATIVE, (None, None)]
+
+
+def test_a_gateway_at_zero_stays_beside_a_distant_site():
+    topology = open_file(b"id,x,y\ngateway,0,0\na,30000,40000\nb,30100,40000").network.topology
+    assert points(topology) == [(0, 0), (30000, 40000), (30100, 40000)]
+
+
+@pytest.mark.parametrize("network", [{}, {"nodes": list(UTM), "origin": ProjectedOrigin(**ORIGIN)}])
+def test_waypoints_without_a_fix_are_left_out(network):
+    text = b"time,id,x,y\n0,a,0,0\n2,a,465210.1,5247130\n5,a,0,0\n9,a,465250,5247020\n0,b,0,0\n"
+    paths = read_movements(text, "t.csv", **network).mobility.paths
+    assert paths == {"a": ((0, 0.1, 110), (2, 0.1, 110), (9, 40, 0))}
+
+
+def test_a_waypoint_near_zero_never_becomes_the_negated_origin():
+    with pytest.raises(ScenarioError, match="a position near 0, 0"):
+        read_movements(f"{TRACK}12,a,-1,-1".encode(), "t.csv", list(UTM), origin=ProjectedOrigin(**ORIGIN))
+    mobility = {"kind": "trace", "paths": {"a": [[0, 0, 0], [1, 465220, 5247030], [2, 5, 5]]}}
+    assert load_scenario(site(mobility=mobility)).mobility.paths["a"] == ((0, 0, 0), (1, 10, 10), (2, 5, 5))
+
+
+def test_the_command_link_warns_of_true_coordinates(tmp_path, capsys):
+    nodes = [{"id": node, "x": x, "y": y} for node, (x, y) in UTM.items()]
+    document = site(duration_s=0.1) | {"topology": {"kind": "explicit", "nodes": nodes, "range_m": 200}}
+    (path := tmp_path / "site.json").write_text(json.dumps(document))
+    assert main(["link", str(path)]) == 0
+    assert "may reveal where the nodes are" in capsys.readouterr().err
+
+
+TOWNS = {"a": (11.5755, 48.1372), "b": (11.5755, 50.1372)}
+
+
+def test_a_wide_graph_gets_a_note_unless_its_attributes_name_the_degrees():
+    graph = graph_with(TOWNS)
+    assert "pos was read as metres" in ignored_link_properties(graph)[0]
+    assert "read as metres" in "".join(open_file(json.dumps(nx.node_link_data(graph)).encode()).network.notes)
+    for each in (graph, nx.path_graph(list(TOWNS))):
+        nx.set_node_attributes(each, {v: {"longitude": x, "latitude": y} for v, (x, y) in TOWNS.items()})
+        topology = load_topology(as_topology(each, Labels(), "topology"))
+        assert points(topology) == [(0, pytest.approx(k * 111_195, abs=1)) for k in (1, -1)]
+        assert not ignored_link_properties(each)
+
+
+@pytest.mark.filterwarnings("ignore:.*pos was read as longitude")
+@pytest.mark.parametrize(
+    "move",
+    [
+        {"events": [MOVE | {"x": 8.542, "y": 47.372}]},
+        {"mobility": {"kind": "trace", "paths": {"a": [[0, 8.542, 47.372]]}}},
+    ],
+)
+def test_a_move_in_the_degrees_of_a_graph_is_refused_with_its_metres(move):
+    with pytest.raises(ScenarioError, match=r"look like degrees.* here 0.0, -111.2"):
+        run(graph_with({"a": (8.541, 47.371), "b": (8.543, 47.371)}), **move)
