@@ -140,6 +140,11 @@ def _lines_without_loss(table: Table, used: Columns) -> set[int]:
     return {row.line for row, loss in zip(table.rows, losses, strict=True) if loss is None}
 
 
+def _marks_failures(table: Table, used: Columns) -> bool:
+    """Return whether a column of losses only marks the directions that fail, so that an empty cell means no loss."""
+    return "loss" in used and {*shares_in(table, "loss", used["loss"])} <= {0, 1}
+
+
 def _is_valid_ratio(cell: str, shares: list[float]) -> bool:
     return (cell in MISSING or level_in(cell) is not None) and all(0 <= share <= 1 for share in shares)
 
@@ -169,6 +174,13 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
     measured = _measurements(table, used, pairs + reversed_pairs, ratios + reverse_ratios)
     # A quality of 0 means "not reported", so a direction that delivers nothing gets the tiny ratio NEVER.
     means = {pair: round(fmean(values or [0]), 12) or NEVER for pair, values in measured.items()}
+    # A row without a ratio follows its reverse direction, also if that delivers nothing.
+    if not _marks_failures(table, used):
+        dead = {pair[::-1] for pair, values in measured.items() if values and not any(values)} - means.keys()
+        ratios = [0.0 if pair in dead else x for pair, x in zip(pairs, ratios, strict=True)]
+        reverse_ratios = [
+            0.0 if pair in dead else x for pair, x in zip(reversed_pairs, reverse_ratios, strict=True)
+        ]
     for row, pair, ratio in zip(table.rows, pairs, ratios, strict=True):
         _link(draft, pair, ratio, means, table.where(row))
     for row, pair, ratio, forward in zip(table.rows, reversed_pairs, reverse_ratios, ratios, strict=False):
@@ -210,7 +222,7 @@ def _link(draft: Draft, pair: _Pair, ratio: float | None, means: dict[_Pair, flo
     """
     if len(pair) == 2 and ratio != 0:
         there = means.get(pair)
-        # An unmeasured row must not revive a reverse direction that was measured as dead.
+        # An unmarked row must not revive a reverse direction that is marked as failed.
         if there is None and means.get(pair[::-1]) == NEVER:
             there = 1.0
         quality = None if there is None else (there, means.get(pair[::-1], there))

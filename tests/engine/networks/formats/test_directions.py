@@ -317,3 +317,10 @@ def test_a_run_delivers_each_direction_its_share(tmp_path, sender, receiver, sha
     with pytest.warns(UserWarning, match="links that work in one direction only: 1|practically unreachable"):
         run = ringcast.run(topology=path, protocol=Shout, events=events, duration_s=6)
     assert abs(len(run.deliveries) - count * share) <= 4 * (count * share * (1 - share)) ** 0.5
+
+
+@pytest.mark.parametrize(
+    "rows", ["pdr\na,b,0.9\nb,c,0\nc,b,", "pdr\na,b,0.9\nc,b,\nb,c,0", "loss\na,b,0.1\nb,c,1\nc,b,"]
+)
+def test_a_row_without_a_ratio_follows_its_dead_reverse_direction(rows):
+    assert arriving(read(f"source,target,{rows}").topology) == {"ab": 0.9, "ba": 0.9}
