@@ -34,7 +34,11 @@ _OF_NETWORKS = frozenset((
 _COLOUR = re.compile(r"\x1b\[[0-9;?]*+[A-Za-z]")
 _COMMENTS = re.compile(r"\A(?:\s*+(?://.*+|#.*+|/\*(?s:.*?)\*/))*+")
 _LIST = re.compile(r"Nodes in mesh:(?=\s*+\{)")
-_HIDDEN = "settings that may contain secret keys"
+_MORE_FIELDS = re.compile(r'[\s}]*+(?:,|"!)')
+"""After a brace too many, the remaining nodes follow what seems to be the whole list."""
+_STRAY_SETTING = re.compile(r'\s*+,?\s*+"(?!version")[^"\n]*+"\s*+:\s*+[^\s{]')
+"""Likewise for a block of the preferences, whose only field outside the blocks is `version`."""
+_HIDDEN = "text that is not shown here, to protect any keys"
 SECRET_TEXT = "text that may contain secret keys"
 _NO_LIST = "no complete list of Meshtastic nodes"
 _REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
@@ -106,14 +110,17 @@ def _excerpt_of_output(text: str, what: str) -> bytes:
         refuse_other_output(text, what)
         raise ScenarioError(what, _HIDDEN, _REMEDY, _NO_LIST)
     nodes, end = _value_at(text, heading.end(), what, _NO_LIST, _REMEDY)
+    if _MORE_FIELDS.match(text, end):
+        raise _damage(text, end, what, _NO_LIST, _REMEDY)
     # All further searches skip the list, because strangers choose the names in it. Its lines remain, for errors.
     rest = text[: heading.start()] + "\n" * text.count("\n", heading.start(), end) + text[end:]
     if _LIST.search(rest):
-        raise ScenarioError(what, _HIDDEN, _REMEDY, "several lists of Meshtastic nodes")
+        raise ScenarioError(what, "a second list", _REMEDY, "several lists of Meshtastic nodes")
     if not is_node_list(nodes):
-        raise ScenarioError(
-            what, _HIDDEN, _REMEDY, _NO_LIST if nodes else "the list of Meshtastic nodes is empty"
+        found, problem = (
+            (_HIDDEN, _NO_LIST) if nodes else ("0 nodes", "the list of Meshtastic nodes is empty")
         )
+        raise ScenarioError(what, found, _REMEDY, problem)
     sections = {
         MY_INFO: _field(rest, MY_INFO, "myNodeNum", what, "the device's own node cannot be read"),
         PREFERENCES: _field(rest, PREFERENCES, "lora", what, "the radio's settings cannot be read"),
@@ -131,6 +138,8 @@ def _field(text: str, heading: str, key: str, what: str, problem: str) -> dict[s
         value, end = _value_at(text, field.end(), what, problem, remedy)
         # A number may have been cut off, or partly typed over.
         if not isinstance(value, dict) and not re.match(r"\s*+[,}\n]", text[end:]):
+            raise _damage(text, end, what, problem, remedy)
+        if isinstance(value, dict) and _STRAY_SETTING.match(text, end):
             raise _damage(text, end, what, problem, remedy)
         return {key: value}
     if section := re.search(rf"{heading}:(?=\s*+\{{)", text):
@@ -155,9 +164,12 @@ def _value_at(text: str, start: int, what: str, problem: str, remedy: str) -> tu
 
 def _damage(text: str, at: int, what: str, problem: str, remedy: str) -> ScenarioError:
     """Return an error that names the line of a damage, but does not quote it."""
-    cause = "this line is damaged" if text[at:].strip() else "the file is cut off"
+    is_cut = not text[at:].strip()
+    found, cause = (
+        ("the end of the file", "the file is cut off") if is_cut else (_HIDDEN, "this line is damaged")
+    )
     line = text.count("\n", 0, min(at, len(text.rstrip()))) + 1
-    return ScenarioError(f"{what}, line {line}", _HIDDEN, remedy, f"{problem}, because {cause}")
+    return ScenarioError(f"{what}, line {line}", found, remedy, f"{problem}, because {cause}")
 
 
 def refuse_other_output(text: str, what: str) -> None:

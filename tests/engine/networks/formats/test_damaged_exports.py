@@ -93,3 +93,15 @@ def test_a_setting_that_the_file_does_not_give_is_named(text, note):
     assert note in str(read(text).notes)
     assert "Zq9Z" not in repr(read(text))
     assert note not in str(read(WHOLE).notes)
+
+
+@pytest.mark.parametrize(("after", "line"), [('"longitude": 9.3}}', 4), ('"hopLimit": 5', 11)])
+def test_a_brace_too_many_does_not_drop_the_remaining_nodes_or_settings(after, line):
+    with pytest.raises(ScenarioError, match=f"line {line}: .* this line is damaged"):
+        read(WHOLE.replace(after, after + "}", 1))
+
+
+def test_the_error_for_a_truncated_list_says_what_it_found():
+    with pytest.raises(ScenarioError) as caught:
+        read(cut('  "!2"'))
+    assert caught.value.value == "the end of the file"
