@@ -1,10 +1,10 @@
 """Notes times that may not be comparable, because the clock changed for summer time or only some of them have a zone.
 
 Rows may be in any order and logs have gaps, so a jump proves nothing, and the times are read as they are. A jump gets a
-note if it stands out from the other steps, and happens at night.
+note if it stands out from the other steps, and happens at night. Only an hour whose rows contradict each other is refused.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterator, Sequence
 from itertools import groupby, pairwise
 
@@ -35,6 +35,35 @@ def clock_notes(moments: Moments, series: Sequence[Hashable]) -> list[str]:
     ]
 
 
+def check_repeated_hour(moments: Moments, series: Sequence[Hashable], values: Sequence[Hashable]) -> None:
+    """Raise ScenarioError if an hour occurs twice with other values. `values` has what each row says."""
+    for first, second in _doubled_hour(moments.seconds, series):
+        if values[first] != values[second] and not has_zone(moments.cells[second]):
+            allowed = "times with their offsets, such as +01:00; or a column name such as time (UTC)"
+            problem = "this hour occurs twice, as when summer time ends"
+            raise moments.error(
+                second, allowed, f"{problem}: the row contradicts line {moments.lines[first]}"
+            )
+
+
+def _doubled_hour(times: Sequence[float], series: Sequence[Hashable]) -> list[tuple[int, int]]:
+    """Return the pairs of rows with the same series and time, if they fill one hour at night and no other hour.
+
+    Sorting a log hides its step back, but not these pairs. Single pairs may be jumps, or come from a coarse clock.
+    """
+    first_rows: dict[tuple[Hashable, float], int] = {}
+    pairs_by_hour = defaultdict(list)
+    for k, key in enumerate(zip(series, times, strict=False)):
+        if (first := first_rows.setdefault(key, k)) != k:
+            pairs_by_hour[key[1] // HOUR_S].append((first, k))
+    counts = Counter(t // HOUR_S for _, t in first_rows)
+    doubled = [hour for hour, pairs in pairs_by_hour.items() if 2 * len(pairs) > counts[hour]]
+    if len(doubled) != 1 or len(counts) == 1 or not _is_at_night(doubled[0] * HOUR_S):
+        return []
+    pairs = pairs_by_hour[doubled[0]]
+    return pairs if len({times[k] for k, _ in pairs}) > 1 else []
+
+
 def _steps_back(times: Sequence[float], series: Sequence[Hashable]) -> Iterator[tuple[int, int]]:
     """Yield the rows before and after a repeated hour begins again, within one series or in the whole file."""
     rows_by_series = defaultdict(list)
@@ -46,6 +75,7 @@ def _steps_back(times: Sequence[float], series: Sequence[Hashable]) -> Iterator[
     is_grouped = sum(1 for _ in groupby(series)) == len(rows_by_series) < len(series)
     if not is_grouped:
         yield from _repetitions(times, range(len(series)), is_one_series=False)
+    yield from _doubled_hour(times, series)
 
 
 def _repetitions(times: Sequence[float], rows: Sequence[int], is_one_series: bool) -> list[tuple[int, int]]:

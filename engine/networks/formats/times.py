@@ -7,7 +7,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
-from engine.networks.formats.clock_changes import clock_notes
+from engine.networks.formats.clock_changes import check_repeated_hour, clock_notes
 from engine.networks.formats.dates import DAY_S, cause_of_refusal, clock_in, date_in, duration_in
 from engine.networks.formats.moments import Moments
 from engine.networks.formats.parsed_table import Table
@@ -65,9 +65,9 @@ def moments_in(
 ) -> Moments:
     """Return the time of each row in seconds of the run. Dates and times of day count from the earliest.
 
-    `columns` has the roles `time` and perhaps `date`, and `series` has the node or link of each row. It is shorter
-    than the table if the last rows are the ends of periods, which have no order. `is_one_log` says that all series are
-    expected in one order. Raises ScenarioError.
+    `columns` has the roles `time`, perhaps `date`, and those of the values; `series` has the node or link of each row.
+    It is shorter than the table if the last rows are the ends of periods, which have no order. `is_one_log` says that all
+    series are expected in one order. Raises ScenarioError.
 
     >>> moments_in(table("time,id,x,y", "14:05:30,a,0,0", "14:06:00,a,5,0"), {"time": 0}, [0, 0], []).seconds
     [0.0, 30.0]
@@ -86,6 +86,9 @@ def moments_in(
     if parse is clock_in and "date" in columns:
         moments = _with_dates(table, columns["date"], moments)
     if not _IN_UTC.search(table.title(columns["time"])):
+        check_repeated_hour(
+            moments, series, [tuple(row.cells[k] for k in columns.values()) for row in table.rows]
+        )
         notes += clock_notes(moments, series)
     if parse is clock_in and "date" not in columns:
         orders = [0] * len(series) if is_one_log else series

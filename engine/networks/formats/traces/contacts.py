@@ -134,15 +134,15 @@ class _Rows:
                 raise ScenarioError(
                     table.name, other_title, f"the unit of {title}", "times in different units"
                 )
-        date_role = ["date"] if "date" in self.columns else []
-        # The columns are stacked into one column of times, each beside its date if the table has dates.
+        beside = [role for role in self.columns if role in ("date", "state", *MEASURES)]
+        # The columns are stacked into one column of times, each beside its row's date, state and ratio.
         rows = [
-            Row(row.line, [row.cells[self.columns[name]] for name in (role, *date_role)])
+            Row(row.line, [row.cells[self.columns[name]] for name in (role, *beside)])
             for role in roles
             for row in table.rows
         ]
-        columns = {name: k for k, name in enumerate(("time", *date_role))}
-        stacked = replace(table, rows=rows, titles=[title, *date_role])
+        columns = {name: k for k, name in enumerate(("time", *beside))}
+        stacked = replace(table, rows=rows, titles=[title, *beside])
         moments = moments_in(stacked, columns, self.ends, notes, is_one_log=True)
         moments.check_range(MAX_TRACE_S)
         return list(moments.seconds)

@@ -169,3 +169,24 @@ def test_an_unusable_time_is_quoted_before_its_conversion(title, times):
     with pytest.raises(ScenarioError) as caught:
         walk(times, title=title)
     assert (caught.value.path, caught.value.value) == ("walk.csv, line 3", times[1])
+
+
+def sorted_log(header, row, hours):
+    """Return a log with three rows for each of these hours, whose values all differ."""
+    times = [f"{NIGHT} {hour:02}:{minute:02}" for hour in hours for minute in (0, 20, 40)]
+    return "\n".join([header, *sorted(row.format(t, k / 20) for k, t in enumerate(times, 1))])
+
+
+@pytest.mark.parametrize(
+    ("header", "row"), [("time,id,x,y", "{},w,{},0"), ("time,source,target,pdr", "{},a,b,{}")]
+)
+def test_a_sorted_log_is_refused_if_only_an_hour_at_night_contradicts_itself(header, row):
+    with pytest.raises(ScenarioError, match=r"line 6: this hour occurs twice.* contradicts line 5"):
+        doubts(sorted_log(header, row, (1, 2, 2, 3)))
+    assert not doubts(sorted_log(header.replace("time", "time (UTC)"), row, (1, 2, 2, 3)))
+    for hours in ((1, 1, 2, 2, 3, 3), (2, 2), (11, 12, 12, 13)):
+        assert not doubts(sorted_log(header, row, hours))
+
+
+def test_a_sorted_log_whose_repeated_hour_agrees_with_itself_gets_a_note():
+    assert "summer time ended" in doubts(sorted_log("time,source,target,pdr", "{},a,b,0.5", (1, 2, 2, 3)))
