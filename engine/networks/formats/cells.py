@@ -239,7 +239,7 @@ def from_cell(cell: str) -> str:
 
 def as_field(text: str) -> str:
     """Return an id as a field of an edge list: plain, or as a JSON string in which nothing begins like a formula."""
-    if _INTEGER.fullmatch(text) or (_is_plain(text) and text[0] not in "-@/"):
+    if _INTEGER.fullmatch(text) or (_is_plain(text.removeprefix("!") or "!") and text[0] not in "-@/"):
         return text
     quoted = json.dumps(text, ensure_ascii=False)
     # A spreadsheet may begin a cell after any of these delimiters, so a formula sign there becomes a JSON escape.

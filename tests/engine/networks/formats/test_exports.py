@@ -102,3 +102,10 @@ def test_z_in_the_file_of_another_program_is_no_height():
     file = edited(lambda graph: graph.graph.clear())
     assert file.topology.build().z is None
     assert "attributes of nodes left out: z" in file.notes
+
+
+def test_networkx_reads_the_ids_of_meshtastic_from_an_edge_list():
+    topology = open_file(b"source,target\n!0000000a,!0000000b").network.topology
+    text = write_network(topology.build(), "edgelist")
+    assert list(nx.parse_edgelist(text.splitlines())) == ["!0000000a", "!0000000b"]
+    assert open_file(text.encode()).network.topology.links == topology.links
