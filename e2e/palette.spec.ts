@@ -104,6 +104,10 @@ test('the palette lists, finds and runs commands, and finds nodes and links @slo
     await until(page, () => window.ringcast.commands.filter((name) => name === 'fail-link').length === 2)
     await findLink(page, ends)
     await expect(card(page).getByRole('menuitem').first()).toHaveText('Restore')
+    await openPalette(page)
+    await searchField(page).fill('publish F') // which also begins "Publish from a random node"
+    await expect(activeOption(page)).toHaveAccessibleName(/^Node F: Publish/)
+    await page.keyboard.press('Escape')
   })
 
   await test.step('it leads to the panels of the header, and switches the theme', async () => {

@@ -76,5 +76,6 @@ export function resultsFor(text: string, commands: readonly Command[]): Command[
     })),
   )
   if (found.exact === 'link') return [...links, ...nodes, ...matches]
-  return found.exact ? [...nodes, ...links, ...matches] : [...matches, ...requested(text), ...nodes, ...links]
+  // In "publish F", the whole name of a node counts for more than the beginning of "from".
+  return found.exact ? [...nodes, ...links, ...matches] : [...requested(text), ...matches, ...nodes, ...links]
 }
