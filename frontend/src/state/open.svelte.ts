@@ -4,6 +4,7 @@ import { ApiError, OWN_PAGE, api, asProblem, isLoopback, patiently, playsHere, t
 import { inPage, sharedRun } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
 import { embedding } from '../util/embedding'
+import { capitalise } from '../util/format'
 import { publicPath } from '../util/rootPath'
 import { whenTrue } from '../util/whenTrue.svelte'
 import { within } from '../util/within'
@@ -526,7 +527,7 @@ class Opening {
     visitedRuns.update(shown.key, { id: '', link, from: hasEnded ? '' : shown.from })
     await this.show(shown.key, '')
     if (this.obstacle || !this.isShown(shown.key)) return
-    if (hasEnded) notices.show('Your earlier run was ended', message)
+    if (hasEnded) notices.show('Your earlier run was ended', capitalise(message))
     else notices.show('Your earlier run has expired', afterExpiry(known))
   }
 }
