@@ -74,12 +74,13 @@ def _inner(outer: Model, path: str = "") -> list[str]:
     """Return a table for each object inside this model, unless the object has a section of its own."""
     return [
         blocks(
-            f"{'Each entry of ' * bool(_step(field.annotation))}`{path}{name}` has these fields:",
+            f"{'Each entry of ' * bool(_step(field.annotation))}`{path}{name}` "
+            f"{'can instead have' if k else 'has'} these fields:",
             _table(_rows(model)),
             *_inner(model, f"{path}{name}."),
         )
         for name, field in fields(outer).items()
-        for model in models(field)
+        for k, model in enumerate(models(field))
         if model not in SECTIONS
     ]
 

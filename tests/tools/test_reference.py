@@ -47,6 +47,7 @@ PLACES = {
     "NodeSettings": "Values of single nodes",
     "NodeSpec": "`explicit`",
     "NodesByRole": "Roles",
+    "ProjectedOrigin": "`explicit`",
     "ProtocolChoice": "`protocol`",
     "Variant": "`compare`",
     "Workload": "`workload`",
@@ -64,6 +65,9 @@ def check_listed(definition, heading):
     found = rows(SECTIONS[heading])
     if inherited := re.search(r"all the fields of \[(`.+?`)\]", SECTIONS[heading]):
         found = rows(SECTIONS[inherited[1]]) | found
+    # Two objects of one section may have a field of the same name, so an object's own table counts.
+    tables = map(rows, SECTIONS[heading].split("\n\n"))
+    found = next((table for table in tables if table.keys() == definition["properties"].keys()), found)
     for name, field in definition["properties"].items():
         if name not in ("kind", "do", "t"):
             default, text = found[name]
