@@ -109,7 +109,7 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
             node["label"] if labels_are_ids else file_id, where, name, position, lat_lon
         )
         draft.radio.node(ids[file_id], node, where)
-        draft.own.node(ids[file_id], node)
+        draft.own.add_node(ids[file_id], node)
     return ids
 
 

@@ -151,7 +151,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
         position = [_number(values[axis], where, axis) for axis in "xy"]
     node_id = draft.node(node.get("id"), where, name, position or shape_centre, lat_lon)
     draft.radio.node(node_id, values, where)
-    draft.own.node(node_id, values)
+    draft.own.add_node(node_id, values)
     draft.is_drawing |= bool(shape_centre) and not position
     non_empty = {key: value for key, value in values.items() if value}
     draft.looks_drawn |= has_styles(non_empty)

@@ -66,7 +66,7 @@ class OwnValues:
         """Whether the file says that x and y count from a latitude and a longitude."""
         return "ringcast_origin" in self.graph
 
-    def node(self, node: str, fields: Mapping[str, Any]) -> None:
+    def add_node(self, node: str, fields: Mapping[str, Any]) -> None:
         """Record a node's attributes."""
         self._nodes[node] = {key: fields[key] for key in _OF_NODES if fields.get(key) not in (None, "")}
 
