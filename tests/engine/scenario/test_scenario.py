@@ -239,7 +239,7 @@ def test_an_impossible_event_is_rejected_with_its_path_and_the_allowed_values(
         (b"{", "scenario, line 1, column 2", "JSON"),
         (b'{"version":1,\n "seed" 2}', "scenario, line 2, column 9", "JSON"),
         (b"[1]", "scenario", "object"),
-        (b"\xff\xfe{\x00}", "scenario, byte 0", "UTF-8"),
+        (b"\xff\xfe{\x00}", "scenario, byte 4", "UTF-8"),  # UTF-16 with half a character
         (b'{"name": "Gr\x81\xe1e"}', "scenario, byte 12", "UTF-8"),
         (b'{"a":1}\x00', "scenario", "text"),
         (b'{"radio":{"loss":0,"loss":1}}', "radio.loss", "once"),
