@@ -54,11 +54,12 @@ def _decode(data: bytes, what: str) -> tuple[str, str]:
             what, f"{len(data):,} bytes", _SAVE, "binary data, or text in an unknown encoding"
         )
     name = _GUESSED.get(encoding)
+    note = f"read as {name}; if letters look wrong, save the file as UTF-8" if name else ""
     try:
-        text = data.decode(encoding)
+        return data.decode(encoding), note
     except UnicodeDecodeError as error:
         # The decoder of utf-8-sig counts from the end of the mark.
         at = error.start + len(data) - len(error.object)
-        problem = f"not {name or encoding.removesuffix('-sig').upper()}"
-        raise ScenarioError(f"{what}, byte {at}", f"0x{data[at]:02x}", _SAVE, problem) from None
-    return text, f"read as {name}; if letters look wrong, save the file as UTF-8" if name else ""
+    # This is outside the handler, so that the error keeps no reference to the data, which may have secrets.
+    problem = f"not {name or encoding.removesuffix('-sig').upper()}"
+    raise ScenarioError(f"{what}, byte {at}", f"0x{data[at]:02x}", _SAVE, problem)
