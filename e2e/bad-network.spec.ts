@@ -559,7 +559,7 @@ test('the progress of a sweep says when its connection is silent, and recovers @
   const job = (await started.json()) as { id: string }
   // This server has no Spark, so the test speaks for a sweep that keeps running. It answers no ping.
   let done: number | null = 1
-  await page.routeWebSocket(/\/live$/, (socket) => {
+  await page.routeWebSocket(/\/live\?/, (socket) => {
     if (done !== null) socket.send(JSON.stringify({ ...job, state: 'running', done }))
     done = null
   })

@@ -109,7 +109,7 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
     await page.getByRole('button', { name: 'Sweep on Spark' }).click()
     const earlier = page.getByRole('region', { name: 'Earlier sweeps' })
     const remove = earlier.getByRole('button', { name: /^Delete How does lease/ })
-    const confirm = earlier.getByRole('button', { name: 'Delete for good' })
+    const confirm = earlier.getByRole('button', { name: 'Delete my sweep' })
     await remove.dblclick()
     await expect(confirm).toBeHidden()
     await remove.click()

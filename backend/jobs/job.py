@@ -39,6 +39,7 @@ class SweepJob:
         self.started_at = 0.0  # when the job was sent to the batch process, on the monotonic clock
         self.has_folder = True
         self.cancelling = False
+        self.counting: asyncio.Task[None] | None = None  # counts the runs in the folder after a stop
         self.stop_reason: str | None = None  # set if the server itself cancels it
         self.deleted = False
         self.unsaved = False  # the entry differs from the database
@@ -66,6 +67,16 @@ class SweepJob:
     def ended(self) -> bool:
         """Whether the job is done, failed or cancelled. It may still be resumed."""
         return self.entry.state in ENDED
+
+    @property
+    def can_take_runs(self) -> bool:
+        """Whether runs of another sweep can be added to the folder, which the batch process reads only when it starts."""
+        return self.entry.state in ("cancelled", "failed") and not self.format_warning
+
+    @property
+    def is_stopping(self) -> bool:
+        """Whether the job has been told to stop, and its final count of runs is not known yet."""
+        return self.counting is not None or not (self.ended or self.is_wanted)
 
     # --- owners
 
@@ -131,9 +142,8 @@ class SweepJob:
 
     def update(self, progress: Progress) -> None:
         """Copy the batch process's progress report into the job: run counts, speed, time left and activity."""
-        # While the process is preparing (`doing` is set), a count of 0 must not overwrite the stored counts.
-        # It counts the kept runs only when it has copied them.
-        if (progress.done or progress.doing is None) and progress.done >= self.kept_runs:
+        # The process reports too few runs until it has read the folder.
+        if progress.done >= self.entry.done:
             self.entry.done = min(progress.done, self.entry.runs)
             self.entry.failed = progress.failed
         self.per_s, self.left_s, self.doing = progress.per_s, progress.left_s, progress.doing

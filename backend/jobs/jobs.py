@@ -55,7 +55,6 @@ class Jobs:
         self.all: dict[str, SweepJob] = {}
         self.scheduler = Scheduler(settings, self.root, self.all, command)
         self.scheduler.on_stop = self._recount
-        self._counting = set[asyncio.Task[None]]()
         self.closing = False
         self.work = Work()
         self._table = Table(store)
@@ -112,19 +111,27 @@ class Jobs:
         """Count a stopped job's runs in its folder, because a batch process that is killed cannot report its last runs."""
 
         async def count_runs() -> None:
-            # Reading the results will report any of these errors.
-            with suppress(OSError, ScenarioError, Refusal, OverLimit, ImportError):
-                counted = await self.work.call(results.counts, self.root, job.entry.id)
-                if job.entry.state in ("cancelled", "failed"):
-                    job.entry.done, job.entry.failed = counted
-                    job.unsaved = True
+            try:
+                await self._count(job)
+            finally:
+                if job.counting is asyncio.current_task():
+                    job.counting = None
+                job.notify()
 
-        if not job.has_folder:
-            return
-        # The task outlives the request that has stopped the job, so it gets none of its context.
-        task = asyncio.create_task(count_runs(), context=Context())
-        self._counting.add(task)
-        task.add_done_callback(self._counting.discard)
+        if job.has_folder:
+            # The task outlives the request that has stopped the job, so it gets none of its context.
+            job.counting = asyncio.create_task(count_runs(), context=Context())
+
+    async def _count(self, job: SweepJob) -> None:
+        """Count the finished runs in a job's folder. The result is dropped if the job has started meanwhile."""
+        entry, started_at = job.entry, job.started_at
+        # Reading the results will report any of these errors.
+        with suppress(OSError, ScenarioError, Refusal, OverLimit, ImportError):
+            counted = await self.work.call(results.counts, self.root, entry.id)
+            if job.started_at == started_at and counted != (entry.done, entry.failed):
+                entry.done, entry.failed = counted
+                entry.summary_version += 1
+                job.unsaved = True
 
     async def close(self) -> None:
         """End the batch process. Its jobs go back to the queue, for the next server."""
@@ -134,9 +141,9 @@ class Jobs:
         if self._task is not None:
             self._task.cancel()
         await self.scheduler.close()
-        for task in self._counting:
-            task.cancel()
         for job in self.all.values():
+            if job.counting:
+                job.counting.cancel()
             job.notify()
         await self._save()
         for pool in (self._database, self._readers):
@@ -211,7 +218,7 @@ class Jobs:
         """Return the state of a job as the HTTP API shows it to this caller."""
         entry, state = job.entry, job.state_for(caller)
         queued, running = state == "queued", state == "running"
-        reason = entry.reason if state == entry.state else WANTED_BY_OTHERS
+        reason = WANTED_BY_OTHERS if state != entry.state and job.is_wanted else entry.reason
         return Job(
             id=entry.id,
             name=as_printable(entry.name),
@@ -266,6 +273,10 @@ class Jobs:
 
     async def _join(self, job: SweepJob, sweep: Submission, caller: Caller) -> None:
         """Add the caller to the owners of a stored sweep. A stopped sweep continues for a new owner."""
+        if job.can_take_runs and (smaller_sweep := await self._included_in(sweep, job)):
+            with suppress(Refusal):  # the runs are simulated again
+                await self._check_disk(smaller_sweep.mb)
+                await self._take_runs(job, smaller_sweep)
         if job.owner(caller) is None:
             await self._continue(job, caller)
         job.add_owner(caller, sweep.goal)
@@ -288,22 +299,38 @@ class Jobs:
                 raise
             try:
                 if smaller_sweep:
-                    with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
-                        finished, failed = smaller_sweep.done, smaller_sweep.failed
-                        if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, id):
-                            job.kept_runs = job.entry.done = finished
-                            job.entry.failed = failed
+                    await self._take_runs(job, smaller_sweep)
             finally:
                 job.has_folder = True
                 job.notify()
                 self.scheduler.notify_queue()
         return job
 
-    async def kept_runs(self, sweep: Submission) -> int:
-        """Return how many finished runs the sweep would reuse if it were submitted."""
-        return smaller_sweep.done if (smaller_sweep := await self._included_in(sweep)) else 0
+    async def _take_runs(self, job: SweepJob, smaller_sweep: Entry) -> None:
+        """Copy the finished runs of a smaller sweep to a job that is not running."""
+        if job.counting:
+            await asyncio.wait([job.counting])
+        with suppress(OverLimit, Refusal):  # the remaining runs are simulated again
+            counts = max((entry.done, entry.failed) for entry in (job.entry, smaller_sweep))
+            if await self.work.call(folders.copy_rows, self.root, smaller_sweep.id, job.entry.id):
+                job.entry.done, job.entry.failed = counts  # in case the rows are too many to count
+                job.unsaved = True
+        await self._count(job)
+        job.kept_runs = job.entry.done
+        job.notify()
 
-    async def _included_in(self, sweep: Submission) -> Entry | None:
+    async def kept_runs(self, sweep: Submission, caller: Caller) -> int:
+        """Return how many runs of the sweep would be finished from the start if the caller submitted it."""
+        job = self.all.get(self._id_of(sweep, caller))
+        own = job.entry.done if job else 0
+        if (job and not job.can_take_runs) or not (smaller_sweep := await self._included_in(sweep, job)):
+            return own
+        if job and own:
+            with suppress(OSError, ScenarioError, OverLimit, ImportError):
+                return await self.work.call(results.count_merged, self.root, job.entry.id, smaller_sweep.id)
+        return max(own, smaller_sweep.done)
+
+    async def _included_in(self, sweep: Submission, besides: SweepJob | None = None) -> Entry | None:
         """Return a stored sweep whose runs `sweep` can reuse, because it differs at most by having fewer seeds or values.
 
         Of several such sweeps, choose the sweep with the most finished runs. Return None if there is no such sweep.
@@ -311,7 +338,8 @@ class Jobs:
         similar = {
             id: job.entry
             for id, job in self.all.items()
-            if not job.outdated and job.entry.name == sweep.name and job.entry.runs <= sweep.runs
+            if job is not besides and not job.outdated
+            if job.entry.name == sweep.name and job.entry.runs <= sweep.runs
         }
         with suppress(OverLimit):  # the large documents of others must not keep this sweep from starting
             ids = sorted(similar, key=lambda id: -similar[id].done)
@@ -380,13 +408,15 @@ class Jobs:
         return job
 
     async def _stop_unless_wanted(self, job: SweepJob) -> None:
-        """Stop a job that no owner wants, and wait until no more runs are simulated."""
+        """Stop a job that no owner wants, and wait until its finished runs are counted."""
         if job.is_wanted:
             return
         if job.entry.state == "queued":
             self.scheduler.set_state(job, "cancelled")
         elif job.entry.state == "running":
             await self.scheduler.cancel(job)
+        if job.counting:
+            await asyncio.wait([job.counting])
 
     async def delete(self, id: str, caller: Caller | None) -> None:
         """Take a sweep from an owner, or without a caller from all owners. Its results go with the last owner.

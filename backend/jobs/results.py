@@ -26,6 +26,7 @@ from engine.scenario.public import public_scenario
 from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
+from engine.sweeps.growth import growth
 from engine.sweeps.metrics import CAVEATS
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
@@ -86,6 +87,19 @@ def counts(root: Path, id: str) -> tuple[int, int]:
     """Count the finished runs, and the failed runs among them. Raises DamagedFile."""
     errors = [table["error"] for table in _finished_rows(Folder(root / id), ["error"])]
     return sum(map(len, errors)), sum(len(column) - column.null_count for column in errors)
+
+
+def count_merged(root: Path, id: str, smaller_id: str) -> int:
+    """Count the finished runs that a sweep would have with those of a sweep that it includes. Raises DamagedFile."""
+    sweep, seeds = folders.sweep_of(root, id), defaultdict[int, set[int]](set)
+    for source in (id, smaller_id):
+        if (grown := growth(folders.sweep_of(root, source), sweep)) is None:
+            continue
+        for table in _finished_rows(Folder(root / source), ["point", "seed"]):
+            for old in table.group_by("point", use_threads=False).aggregate([("seed", "list")]).to_pylist():
+                if (point := grown.point(old["point"])) is not None:
+                    seeds[point].update(old["seed_list"])
+    return sum(map(len, seeds.values()))
 
 
 # --- dots

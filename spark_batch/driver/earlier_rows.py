@@ -7,6 +7,7 @@ import sys
 from bisect import bisect_left
 from collections.abc import Callable
 
+import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
@@ -71,6 +72,7 @@ class EarlierRows:
     def __init__(self, folder: Folder, sweep: Sweep, poll: Callable[[], None]) -> None:
         self._folder, self._growths = folder, dict[str, Growth]()
         self._files: list[tuple[int, int, str]] = []  # the first run, the last run and the name
+        runs, failed = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
         for name, data, growth in read_earlier(folder, sweep):
             poll()
             if (table := _decode(data, growth)) is None:
@@ -78,11 +80,19 @@ class EarlierRows:
             elif table.num_rows:
                 self._growths[name] = growth
                 self._files.append((pc.min(table["run"]).as_py(), pc.max(table["run"]).as_py(), name))
+                runs.append(table["run"].to_numpy())
+                failed.append(table["run"].filter(table["error"].is_valid()).to_numpy())
+        self._runs, self._failed = np.unique(np.concatenate(runs)), np.unique(np.concatenate(failed))
         self._files.sort()
         self._longest = max((last - first for first, last, _ in self._files), default=0)
 
     def __bool__(self) -> bool:
         return bool(self._files)
+
+    def count(self, first: int, end: int) -> tuple[int, int]:
+        """Count the earlier rows of the runs `first` to `end` - 1, and the failed runs among them."""
+        done, failed = (int(x.searchsorted(end) - x.searchsorted(first)) for x in (self._runs, self._failed))
+        return done, failed
 
     def new_run_like(self, run: int) -> int:
         """Return this run, or a similar run if this run may be among the earlier rows."""

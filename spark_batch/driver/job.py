@@ -161,7 +161,10 @@ class Job:
         self._store_plugins(sweep, ownership)
         ownership.check()
         counter = ChunkCounter(
-            self.folder, plan, found=repair.remove_unusable(self.folder, plan, stored_chunks)
+            self.folder,
+            plan,
+            found=repair.remove_unusable(self.folder, plan, stored_chunks),
+            earlier=earlier_rows.count,
         )
         summaries = Summaries(self.session, sweep, self.folder, plan, self.tag, self._stop_if_cancelled)
         if counter.done < sweep.runs:

@@ -32,7 +32,8 @@ class Progress:
 class ChunkCounter:
     """Counts the runs in finished chunks: those that the folder has at first, and those that are stored through it.
 
-    `found`: the usable chunks of the folder, if they are known already.
+    `found`: the usable chunks of the folder, if they are known already. `earlier`: `EarlierRows.count` of a grown
+    sweep. The reported progress includes these runs, also before a chunk has them.
     """
 
     def __init__(
@@ -41,10 +42,13 @@ class ChunkCounter:
         plan: Plan,
         clock: Callable[[], float] = time.monotonic,
         found: Mapping[int, Chunk] | None = None,
+        earlier: Callable[[int, int], tuple[int, int]] = lambda first, end: (0, 0),
     ) -> None:
         self.folder, self.plan, self._clock = folder, plan, clock
         self.chunks: set[int] = set()
         self.done = self.failed = 0
+        self._earlier = earlier
+        self._all_done, self._all_failed = earlier(0, plan.runs)
         self._lock = threading.Lock()
         self._history: deque[tuple[float, int]] = deque()
         self._count_folder(found)
@@ -73,6 +77,9 @@ class ChunkCounter:
                 self.chunks.add(number)
                 self.done += end - first
                 self.failed += failed
+                counted, counted_failed = self._earlier(first, end)
+                self._all_done += end - first - counted
+                self._all_failed += failed - counted_failed
 
     def _note_time(self) -> None:
         """Record the time and the number of finished runs, for the rate over the last RATE_WINDOW_S."""
@@ -105,4 +112,4 @@ class ChunkCounter:
             else None
         )
         left_s = (self.plan.runs - self.done) / rate if rate else None
-        return Progress(self.done, self.failed, self.plan.runs, rate, left_s, doing)
+        return Progress(self._all_done, self._all_failed, self.plan.runs, rate, left_s, doing)

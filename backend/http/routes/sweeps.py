@@ -86,15 +86,23 @@ async def prepare(server: Server, may_sweep: MaySweep) -> SweepAvailability:
 @router.post(
     "/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED, openapi_extra=DOCUMENT
 )
-async def estimate(server: Server, body: Unparsed, may_sweep: MaySweep) -> SweepEstimate:
+async def estimate(
+    server: Server,
+    body: Unparsed,
+    may_sweep: MaySweep,
+    caller: Sender,
+    timed: Annotated[bool, Query(description="if false, only count the runs, and do not start Spark")] = True,
+) -> SweepEstimate:
     """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""
     sweep, answer = await server.work.call(
         sweep_checks.checked_and_sized, body, server.settings, most_s=CHECK_S
     )
+    answer.kept_runs = kept_runs = await server.jobs.kept_runs(sweep, caller)
+    if not timed:
+        return answer
     scheduler, sweep_availability = server.jobs.scheduler, await availability(server)
     if sweep_availability.refusal is None and may_sweep:
         scheduler.prepare(sweep)
-    kept_runs = await server.jobs.kept_runs(sweep)
     with suppress(OverLimit):
         master, warm = server.settings.master, scheduler.worker.ready
         answer = await server.work.call(
@@ -345,8 +353,8 @@ def _json(text: str | bytes) -> Response:
 
 
 @router.websocket("/{id}/live", Where.SERVER, Cost.FREE)
-async def live(server: Server, websocket: WebSocket, id: str, caller: Sender) -> None:
-    """Send a sweep's `Job` over a WebSocket after every change, until the sweep has ended."""
+async def live(server: Server, websocket: WebSocket, id: str, caller: Sender, stay: bool = False) -> None:
+    """Send a sweep's `Job` after every change, until the sweep has ended, or with `stay` until it is deleted."""
     await websocket.accept()
     try:
         try:
@@ -358,7 +366,7 @@ async def live(server: Server, websocket: WebSocket, id: str, caller: Sender) ->
             await websocket.close(Close.UNKNOWN_SESSION, close_reason(str(refusal)))
             return
         receiving = asyncio.create_task(_answer_pings(server, websocket))
-        sending = asyncio.create_task(_send_changes(server, websocket, job, caller))
+        sending = asyncio.create_task(_send_changes(server, websocket, job, caller, stay))
         try:
             await asyncio.wait({receiving, sending}, return_when=asyncio.FIRST_COMPLETED)
         finally:
@@ -384,7 +392,9 @@ async def _answer_pings(server: Server, websocket: WebSocket) -> None:
             await asyncio.sleep(MESSAGE_INTERVAL_S)
 
 
-async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, caller: Caller) -> None:
+async def _send_changes(
+    server: Server, websocket: WebSocket, job: SweepJob, caller: Caller, stay: bool
+) -> None:
     """Send the job's description whenever it changes. Close the socket when the sweep or the server ends."""
     last_sent = None
     with job.watch() as changed:
@@ -395,12 +405,12 @@ async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, cal
                 await websocket.close(Close.UNKNOWN_SESSION, "the sweep was deleted")
                 return
             shown = server.jobs.describe(job, caller)
-            text = shown.model_dump_json()
+            text, is_final = shown.model_dump_json(), shown.state in ENDED and not job.is_stopping
             if text != last_sent:
                 async with asyncio.timeout(server.settings.stuck_s):
                     await websocket.send_text(text)
                 last_sent = text
-            if shown.state in ENDED:
+            if is_final and not stay:
                 await websocket.close(1000, "the sweep has ended")
                 return
             if server.jobs.closing:

@@ -45,8 +45,12 @@ const withKey = <T>(path: string, options: RequestInit, asks = true): Promise<T>
 export const sweepsApi = {
   availability: () => json<SweepAvailability>('/api/sweeps/availability'),
   prepare: () => withKey<SweepAvailability>('/api/sweeps/prepare', { method: 'POST' }, false),
-  estimate: (document: SweepDocument, signal: AbortSignal) =>
-    withKey<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }, false),
+  estimate: (document: SweepDocument, signal: AbortSignal, timed = true) =>
+    withKey<SweepEstimate>(
+      `/api/sweeps/estimate${timed ? '' : '?timed=false'}`,
+      { ...post(document), signal },
+      false,
+    ),
   values: (document: SweepDocument, path: string) =>
     json<SweepValues>(`/api/sweeps/values?path=${part(path)}`, post(document)),
   automatic: (document: SweepDocument, signal: AbortSignal | null = null) =>
@@ -69,5 +73,5 @@ export const sweepsApi = {
     json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`, { signal }),
   failures: (id: string, limit = 20) => json<SweepFailure[]>(at(id, `/failures?limit=${limit}`)),
   file: (id: string, rest: string): string => publicPath(at(id, rest)),
-  live: (id: string): string => socketUrl(at(id, '/live')),
+  live: (id: string): string => socketUrl(at(id, '/live?stay=true')),
 }

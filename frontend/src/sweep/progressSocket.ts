@@ -1,4 +1,4 @@
-/** Follows the progress of a sweep over a WebSocket, until the sweep has ended. */
+/** Follows a sweep over a WebSocket until it is deleted, because any owner may resume a sweep that has stopped. */
 import type { SocketLike } from '../pageServer/pageServer'
 import { CLOSE } from '../wire/messages.gen'
 import type { Job, Ping, Pong } from '../wire/messages.gen'
@@ -31,7 +31,6 @@ export class ProgressSocket extends Reconnecting {
     const message = JSON.parse(String(data)) as Job | Pong
     if (!('state' in message)) return
     this.accepted()
-    if (hasEnded(message)) this.close()
     this.events.job(message)
   }
 

@@ -1,5 +1,6 @@
 /** Starts the question of a result again, with the user's changes, more seeds or further values. */
 import { sweepPage } from '../state/sweepPage.svelte'
+import { debounce } from '../util/debounce'
 import { plural } from '../util/format'
 import type { Job } from '../wire/messages.gen'
 import { sweepsApi } from './api'
@@ -9,6 +10,7 @@ import { pathsOf, pointsOf, type Axis, type SweepDocument } from './document'
 import type { Draft } from './draft.svelte'
 import { goalAlong, seedsForGoal } from './draftGoal'
 import { goalFragment } from './goal/goalUrl'
+import { hasEnded } from './progressSocket'
 import type { View } from './results'
 
 const FEWEST_SEEDS = 12
@@ -33,6 +35,8 @@ interface Shown {
 
 export class Rerun {
   private starting = $state(false)
+  /** The runs of the sweep with more seeds that the server has already, possibly from other people's sweeps. */
+  private kept = $state<number | null>(null)
 
   constructor(private readonly result: Shown) {}
 
@@ -48,11 +52,32 @@ export class Rerun {
     return Math.max(needed, seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds)))
   }
 
-  /** The runs that `addSeeds` would simulate, in words; empty until the server has said what a revised question keeps. */
+  /** Describes what `addSeeds` would start. As a text, it stays the same while only the progress changes. */
+  private readonly offer = $derived.by(() => {
+    const { draft, document, job } = this.result
+    const question = draft.isRevised ? draft.ready && draft.document : document
+    if (!question || !job || !hasEnded(job)) return ''
+    return JSON.stringify([{ ...question, repetitions: this.moreSeeds }, job.state, job.reason])
+  })
+
+  /** Asks the server which runs `addSeeds` would keep; returns a function that withdraws the request. */
+  requestKept(): (() => void) | undefined {
+    this.kept = null
+    if (!this.offer) return undefined
+    const [document] = JSON.parse(this.offer) as [SweepDocument]
+    return debounce(async (signal) => {
+      const estimate = await sweepsApi.estimate(document, signal, false).catch(() => null)
+      if (!signal.aborted) this.kept = estimate?.kept_runs ?? null
+    })
+  }
+
+  /** The runs that `addSeeds` would simulate, in words; empty until the server has said what it keeps. */
   get moreRuns(): string {
     const { draft, job } = this.result
-    const kept = draft.isRevised ? draft.estimate?.kept_runs : job?.outdated ? 0 : job?.done
-    return kept === undefined ? '' : missingRuns(pointsOf(draft.axes) * this.moreSeeds, kept)
+    if (this.kept === null || !job) return ''
+    // The sweep may continue for other owners.
+    const kept = Math.max(this.kept, draft.isRevised || job.outdated ? 0 : job.done)
+    return missingRuns(pointsOf(draft.axes) * this.moreSeeds, kept)
   }
 
   get canStart(): boolean {
@@ -88,6 +113,8 @@ export class Rerun {
             axes: axes ?? document.axes,
             repetitions: seeds ?? document.repetitions,
           }))
+      // The visitor may have started and cancelled the same sweep before.
+      if (job?.state === 'cancelled' && job.yours) await sweepsApi.resume(job.id)
       if (job && !result.closed) sweepPage.open(job.id, chart.toString())
     })
     this.starting = false

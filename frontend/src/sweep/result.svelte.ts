@@ -45,6 +45,12 @@ import { worstRun } from './worst'
 export const MOST_DOTS = 5000
 /** A relative chart computes its means from single runs, so it asks for as many runs as the server sends. */
 const MOST_PAIRED = 50_000
+const GONE = {
+  path: '',
+  value: '',
+  allowed: '',
+  message: 'it was deleted, or the link is for another server',
+}
 
 export class Result {
   job = $state.raw<Job | null>(null)
@@ -228,6 +234,7 @@ export class Result {
       this.draft.revise(this.document)
       void this.draft.load()
       this.offline = false
+      this.missing = false
       this.problem = null
       this.connect()
       await this.refresh()
@@ -235,7 +242,7 @@ export class Result {
       if (this.closed) return
       this.missing = error instanceof ApiError && error.status === 404
       this.offline = isUnanswered(error)
-      if (!this.offline) this.problem = asProblem(error)
+      if (!this.offline) this.problem = this.missing ? GONE : asProblem(error)
       else this.retryLater(() => void this.load())
     }
   }
@@ -248,7 +255,7 @@ export class Result {
   /** Tries again at once. */
   retry(): void {
     this.tries = 0
-    if (this.document) this.connect()
+    if (this.document && !this.missing) this.connect()
     else void this.load()
   }
 
@@ -258,18 +265,18 @@ export class Result {
     this.socket = new ProgressSocket(this.id, {
       job: (job) => {
         this.offline = false
-        // Without cookies a socket cannot tell who asks, nor that this owner has cancelled a sweep that others still want.
-        const { yours, has_own_goal } = this.job ?? job
-        if (!this.ended || hasEnded(job)) this.receive({ ...job, yours, has_own_goal })
+        // Without cookies a socket cannot tell who asks, so only a request gets this owner's state.
+        if (this.job?.yours && !job.yours) this.receiveAnswer(sweepsApi.job(this.id)).catch(() => {})
+        else this.receive(job)
       },
       waiting: ({ reason, isOutage }) => {
-        if (this.ended) return this.socket?.close()
+        if (this.job?.state === 'done') return this.socket?.close()
         this.refusal = reason
-        this.offline = isOutage
+        this.offline = isOutage && !this.ended
       },
       deleted: () => {
         this.missing = true
-        this.problem = { path: '', value: '', allowed: '', message: 'this sweep was deleted' }
+        this.problem = GONE
       },
     })
   }
@@ -277,15 +284,20 @@ export class Result {
   /** Stores a progress update, and fetches the results if they have changed. */
   private receive(job: Job): void {
     this.job = job
-    // Draw finished runs also without a summary, or after the last one.
-    const last = !this.summary?.points.length || this.ended
-    const more = job.done > (this.loadedDots?.of ?? 0)
-    if (job.summary_version !== this.summaryVersion || (last && more)) void this.refresh()
+    // Draw finished runs also without a summary.
+    const isEarly = !this.summary?.points.length && job.done > (this.loadedDots?.of ?? 0)
+    if (job.summary_version !== this.summaryVersion || isEarly) void this.refresh()
+  }
+
+  /** Stores the answer to a request, unless a later update has overtaken it. */
+  private async receiveAnswer(request: Promise<Job>): Promise<void> {
+    const job = await request
+    if (job.summary_version >= (this.job?.summary_version ?? 0)) this.receive(job)
   }
 
   /** Fetches new results; repeats if there are newer ones by then. */
   private async refresh(): Promise<void> {
-    if (this.fetching || this.closed || !this.job) return
+    if (this.fetching || this.closed || this.missing || !this.job) return
     this.fetching = true
     const version = this.job.summary_version
     try {
@@ -427,11 +439,11 @@ export class Result {
   }
 
   cancel(): Promise<void> {
-    return this.attempt(async () => this.receive(await sweepsApi.cancel(this.id)))
+    return this.attempt(() => this.receiveAnswer(sweepsApi.cancel(this.id)))
   }
 
   async resume(): Promise<void> {
-    await this.attempt(async () => this.receive(await sweepsApi.resume(this.id)))
+    await this.attempt(() => this.receiveAnswer(sweepsApi.resume(this.id)))
     if (!this.ended) this.connect()
   }
 

@@ -2,6 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { api } from '../wire/api'
+import { CLOSE } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { parseGoal } from './goal/goalUrl'
 import { Result } from './result.svelte.js'
@@ -62,12 +63,32 @@ it('the address names an owner’s goal that its readers would not get', async (
   expect(parseGoal(new URLSearchParams(address.split('#')[1]))).toEqual(GOAL)
 })
 
-it('a further value counts only the runs that the server does not keep', async () => {
-  const { draft, rerun } = await opened()
-  draft.axes = [{ path: 'radio.loss', values: [0, 0.1, 0.2] }]
+it('more seeds count only the runs that the server does not have in any sweep', async () => {
+  const { rerun } = await opened()
+  const estimate = vi.spyOn(sweepsApi, 'estimate').mockResolvedValue({ kept_runs: 27 } as never)
+  rerun.requestKept()
   expect(rerun.moreRuns).toBe('')
-  draft.estimate = { kept_runs: 20 } as never
-  expect(rerun.moreRuns).toBe('40 more runs')
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(estimate.mock.calls).toMatchObject([[{ repetitions: 20 }, {}, false]])
+  expect(rerun.moreRuns).toBe('13 more runs')
+})
+
+it('a cancelled sweep is followed while other owners resume and delete it', async () => {
+  const result = await opened()
+  const socket = { close: vi.fn<() => void>() } as unknown as WebSocket
+  vi.spyOn(sweepsApi, 'live').mockReturnValue('ws://localhost')
+  vi.stubGlobal('WebSocket', new Proxy(Object, { construct: () => socket }))
+  result.retry()
+  for (const [state, done] of [
+    ['cancelled', 4],
+    ['cancelled', 6],
+    ['running', 9],
+  ] as const) {
+    socket.onmessage?.({ data: JSON.stringify({ ...result.job, state, done }) } as MessageEvent)
+    expect(result.job).toMatchObject({ state, done })
+  }
+  socket.onclose?.({ code: CLOSE.UNKNOWN_SESSION } as CloseEvent)
+  expect([result.missing, result.problem?.allowed]).toEqual([true, ''])
 })
 
 it('a finished sweep does not keep reconnecting', async () => {

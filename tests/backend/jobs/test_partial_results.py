@@ -10,7 +10,9 @@ import pytest
 import ringcast
 from backend.jobs import earlier
 from backend.jobs.worker_process import Progress
-from engine.sweeps import Folder, load_sweep
+from engine.sweeps import Folder, Plan, load_sweep
+from spark_batch.driver.earlier_rows import EarlierRows
+from spark_batch.driver.progress import ChunkCounter
 from spark_batch.executor.chunks import play_runs, to_parquet
 from spark_batch.executor.play import Player
 from tests.backend.jobs.test_sweeps import job, post, scripted, sweep, until  # noqa: F401
@@ -99,12 +101,41 @@ def test_a_grown_sweep_shows_its_earlier_runs_from_the_start(own_server, tmp_pat
     assert server.http.get(f"/api/sweeps/{grown['id']}/runs/5").status_code == 404
 
 
+@pytest.mark.slow
+def test_a_stopped_grown_sweep_takes_the_runs_that_the_smaller_sweep_has_finished_since(
+    own_server, tmp_path, monkeypatch
+):
+    server = own_server()
+    small = until(server, post(server, "wait")["id"], "running", done=1)["id"]
+    server.http.post(f"/api/sweeps/{small}/cancel")
+    folder = Folder(server.settings.data / "sweeps" / small)
+    simulate(folder, 0)
+    monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
+    id, document = post(server, "wait", repetitions=4)["id"], sweep("wait", repetitions=4)
+    grown = Folder(folder.path.with_name(id))
+    grown.begin()
+    grown.write_plan(plan := Plan.of(12, per_chunk=2, per_small=1, regions=1))
+    assert plan.chunk(1) == (1, 3)
+    simulate(grown, 1)
+    assert server.http.post(f"/api/sweeps/{id}/cancel").json()["done"] == 3
+    for number in (1, 2):  # runs 1 to 4, which are runs 1, 4, 5 and 8 of the grown sweep
+        simulate(folder, number)
+    assert server.http.post("/api/sweeps/estimate?timed=false", json=document).json()["kept_runs"] == 6
+    assert post(server, "wait", 200, repetitions=4)["done"] == 6
+    assert_shows(server, id, document, [0, 1, 2, 4, 5, 8], tmp_path)
+    # The batch process reports the same number, and counts a run only once when it copies it into a chunk.
+    counter = ChunkCounter(grown, plan, earlier=EarlierRows(grown, grown.sweep(), lambda: None).count)
+    assert counter.progress().done == 6
+    counter.store(2, to_parquet(play_runs(grown.sweep(), 3, 5), grown.origin))
+    assert counter.progress().done == 7
+
+
 def test_a_running_sweep_counts_its_kept_runs_before_it_has_copied_them(own_server):
     server = own_server()
     id = post(server, "wait")["id"]
     until(server, id, "running", done=1)
     grown = server.server.state.jobs.find(id)
-    grown.kept_runs = grown.entry.done = 4
+    grown.entry.done = 4
     counts = []
     for done in (0, 2, 5):
         grown.update(

@@ -7,13 +7,17 @@ from concurrent.futures import ThreadPoolExecutor
 
 import httpx2
 import pytest
+from websockets.exceptions import ConnectionClosedError
 from websockets.sync.client import connect
 
 import ringcast
 from backend.jobs import job as job_module
 from backend.jobs import scheduler, worker_process
+from backend.jobs.jobs import WANTED_BY_OTHERS
+from engine.sweeps import Folder
+from tests.backend.jobs.test_partial_results import simulate
 from tests.backend.jobs.test_sweeps import SCRIPT, go, played, sweep, until
-from tests.backend.support import serving, settings_for
+from tests.backend.support import PATIENCE_S, serving, settings_for
 
 CLASS = "192.0.2.200"
 """A server that behaves as if other machines could reach it. It still listens on loopback."""
@@ -110,6 +114,41 @@ def test_a_sweep_stops_only_when_no_owner_wants_it(tmp_path, idle):
         server.http.delete(f"/api/work/{id}", headers=server.as_operator)
         second.ask("POST", f"/{id}/resume")
         assert states() == ["cancelled", "queued", "queued"]
+
+
+@pytest.mark.slow
+def test_the_socket_of_a_sweep_that_the_operator_ends_closes_after_the_final_count(own_server):
+    server = own_server()
+    owner = Client(server, 1)
+    id = until(server, owner.start("deaf").json()["id"], "running", done=1)["id"]
+    simulate(Folder(server.settings.data / "sweeps" / id), 2)  # two runs that the process never reports
+    address = f"ws://127.0.0.1:{server.port}/api/sweeps/{id}/live"
+    with connect(address, additional_headers=owner.headers) as socket:
+        socket.recv(PATIENCE_S)
+        server.http.delete(f"/api/work/{id}", headers=server.as_operator)
+        assert owner.get(id)["done"] == 3
+        received = [json.loads(text) for text in socket]
+    assert {job["reason"] for job in received} == {None}
+    assert (received[-1]["state"], received[-1]["done"]) == ("cancelled", 3)
+
+
+@pytest.mark.slow
+def test_a_socket_that_stays_reports_what_the_other_owners_do(own_server, idle):
+    server = own_server()
+    first, second = Client(server, 1), Client(server, 2)
+    id, _ = (client.start().json()["id"] for client in (first, second))
+    first.ask("POST", f"/{id}/cancel")
+    address = f"ws://127.0.0.1:{server.port}/api/sweeps/{id}/live?stay=true"
+    with connect(address, additional_headers=first.headers) as socket:
+        reasons = iter(lambda: json.loads(socket.recv(PATIENCE_S))["reason"], "")
+        assert next(reasons) == WANTED_BY_OTHERS
+        second.ask("POST", f"/{id}/cancel")
+        assert None in reasons
+        second.ask("POST", f"/{id}/resume")
+        assert WANTED_BY_OTHERS in reasons
+        server.http.delete(f"/api/work/{id}", params={"delete": True}, headers=server.as_operator)
+        with pytest.raises(ConnectionClosedError, match="4004"):
+            list(reasons)
 
 
 @pytest.mark.slow

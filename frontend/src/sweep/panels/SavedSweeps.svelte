@@ -1,6 +1,6 @@
 <!-- Lists the earlier sweeps on this server. -->
 <script lang="ts">
-  import { count, plural } from '../../util/format'
+  import { capitalise, count, plural } from '../../util/format'
   import CardFrame from '../../ui/CardFrame.svelte'
   import CardRow from '../../ui/CardRow.svelte'
   import Icon from '../../ui/Icon.svelte'
@@ -27,9 +27,9 @@
       hour: '2-digit',
       minute: '2-digit',
     })
-  /** Describes how many runs of a sweep have finished. */
-  const how = (job: Job): string =>
-    job.state === 'done' ? plural(job.runs, 'run') : `${count(job.done)} of ${plural(job.runs, 'run')}`
+  /** Describes the state of a sweep, and how many of its runs have finished. */
+  const how = ({ state, done, runs }: Job): string =>
+    state === 'done' ? plural(runs, 'run') : `${capitalise(state)}, ${count(done)} of ${plural(runs, 'run')}`
 </script>
 
 {#if earlier.problem}
@@ -61,8 +61,9 @@
           {#if hasNamesake(job)}<SavedSubject id={job.id} />{/if}
           <!-- The confirmation is away from the ×, so that a double click deletes nothing. -->
           {#if doomed === job.id}
+            <p>Its results are lost, unless somebody else has started it too.</p>
             <p class="confirm">
-              <button class="link warned" onclick={() => void earlier.remove(job.id)}>Delete for good</button>
+              <button class="link warned" onclick={() => void earlier.remove(job.id)}>Delete my sweep</button>
               <button class="link" onclick={() => (doomed = '')}>Keep</button>
             </p>
           {:else}<p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>{/if}

@@ -24,6 +24,7 @@
   const job = $derived(result.job)
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
   const isComplete = $derived(job?.state === 'done' && !job.failed)
+  $effect(() => result.rerun.requestKept())
   let failures = $state<ReturnType<typeof Popover>>()
 
   const warnings = $derived.by(() => {
