@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import chain
 
 from engine.core.errors import ScenarioError
@@ -28,6 +28,7 @@ class Matrix:
 
     names: list[str]
     entries: list[list[float]]
+    cells: list[list[str]] = field(default_factory=list, repr=False)
 
     def __post_init__(self) -> None:
         entries = self.entries
@@ -166,11 +167,11 @@ def _square_without_totals(
     """Return the adjacency matrix of the nodes `names` without any row and column of totals, or None if it is invalid.
 
     `above` has the column index and `left` the row of each lower-case name; `is_exact` says that both have the same
-    names. A missing row or column counts as zeros.
+    names. A missing row or column has no entries.
     """
 
     def entry(a: str, b: str) -> str:
-        return left[a][above[b]] if a in left and b in above else "0"
+        return left[a][above[b]] if a in left and b in above else "-"
 
     # A name such as `Total` on both sides may be a node, so its values decide below.
     nodes = {name.casefold(): name for name in names if is_exact or not names_total(name)}
@@ -178,7 +179,7 @@ def _square_without_totals(
     if matrix is None:
         return None
     if len(nodes) > 2 and _ends_with_totals(matrix):
-        matrix = Matrix(matrix.names[:-1], [row[:-1] for row in matrix.entries[:-1]])
+        matrix = Matrix(matrix.names[:-1], [row[:-1] for row in matrix.entries[:-1]], matrix.cells)
     matrix.totals = sorted({*names} - {*matrix.names})
     return matrix
 
@@ -210,7 +211,7 @@ def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
         return None
     if not names and not cells.isdisjoint("xynXYN"):  # without names, these letters may be ids
         return None
-    return Matrix(names, [[values[cell] for cell in row] for row in rows])
+    return Matrix(names, [[values[cell] for cell in row] for row in rows], rows)
 
 
 def _finite_entries(cells: set[str]) -> dict[str, float]:
@@ -265,7 +266,7 @@ def read_matrix(content: Content, kind: str = "matrix") -> NetworkFile:
     pairs = list(_linked_pairs(matrix.entries, no_link_values))
     corner = corner_of(table, len(matrix.entries))
     if has_ratios := is_delivery_ratio(corner):
-        add_ratios(draft, table, nodes, matrix.entries, pairs, no_link_values)
+        add_ratios(draft, table, nodes, matrix.entries, matrix.cells, pairs, no_link_values)
     else:
         for i, j in pairs:
             draft.edge(nodes[i], nodes[j], {}, content.name, matrix.entries[j][i] in no_link_values)

@@ -19,10 +19,14 @@ def add_ratios(
     table: Table,
     nodes: list[str],
     entries: list[list[float]],
+    texts: list[list[str]],
     pairs: list[tuple[int, int]],
     gaps: tuple[float, float],
 ) -> None:
-    """Link the `pairs` of indices. An entry among the `gaps` is a dead direction. Raises ScenarioError."""
+    """Link the `pairs` of indices. `texts` has the cell of each entry. Raises ScenarioError.
+
+    An entry among the `gaps` is a dead direction, but an empty cell follows the reverse direction.
+    """
     cells = set(chain.from_iterable(row.cells[1:] for row in table.rows))
     says_percent, has_signs = is_percent(corner_of(table, len(nodes))), any("%" in cell for cell in cells)
     fractions = (cell for cell in cells if "%" not in cell and 0 < (number_in(cell) or 0) < 1)
@@ -31,12 +35,19 @@ def add_ratios(
         raise ScenarioError(table.name, fraction[:60], allowed, "ambiguous: a share among percentages")
     says_percent |= has_signs
     is_in_percent = says_percent or any(max(entries[i][j], entries[j][i]) >= 2 for i, j in pairs)
-    # People fill in only one half of a symmetric matrix.
+    # People fill in only one half of a symmetric matrix, and may have marks such as `-` in the other half.
     is_half = "" in cells and (all(i >= j for i, j in pairs) or all(i <= j for i, j in pairs))
     is_half = is_half and all(entries[j][i] in gaps for i, j in pairs if i != j)
     for i, j in pairs:
         for row, column in dict.fromkeys(((i, j), (j, i))):
-            if (entry := entries[row][column]) not in gaps:
-                where = f"{table.name}, row {nodes[row]}, column {nodes[column]}"
+            text = texts[row][column]
+            is_unreported = not text or (is_half and entries[row][column] in gaps and not _is_zero(text))
+            a, b = (column, row) if is_unreported else (row, column)
+            if (entry := entries[a][b]) not in gaps:
+                where = f"{table.name}, row {nodes[a]}, column {nodes[b]}"
                 ratio = {"pdr": f"{entry}%" if is_in_percent else entry}
-                draft.edge(nodes[row], nodes[column], ratio, where, is_directed=not is_half)
+                draft.edge(nodes[row], nodes[column], ratio, where, is_directed=True)
+
+
+def _is_zero(cell: str) -> bool:
+    return number_in(cell.rstrip(" %")) == 0

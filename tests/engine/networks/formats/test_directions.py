@@ -186,7 +186,9 @@ def test_olsr_qualities_give_both_directions(keys):
     ("text", "expected"),
     [
         ("pdr,a,b,c\na,0,0.9,0\nb,0.2,0,0.5\nc,0,0,0\n", {"ab": 0.9, "ba": 0.2, "bc": 0.5}),
-        ("PRR,a,b,c\na,,90,\nb,1,,50\nc,,,\n", {"ab": 0.9, "ba": 0.01, "bc": 0.5}),
+        ("PRR,a,b,c\na,,90,\nb,1,,50\nc,,,\n", {"ab": 0.9, "ba": 0.01, "bc": 0.5, "cb": 0.5}),
+        ("pdr,a,b,c\na,,0.9,0\nb,0,,0.5\nc,0,0,\n", {"ab": 0.9, "bc": 0.5}),
+        ("pdr,a,b,c\na,,0.9,0\nb,-,,0.5\nc,-,0.0,\n", {"ab": 0.9, "ba": 0.9, "bc": 0.5}),
         ("pdr,a,b,c\na,0%,1%,0%\nb,0%,0%,1%\nc,0%,0%,0%\n", {"ab": 0.01, "bc": 0.01}),
         ("pdr,a,b,c\na,,0.9,0\nb,,,0.5\nc,,,\n", {"ab": 0.9, "ba": 0.9, "bc": 0.5, "cb": 0.5}),
     ],
