@@ -20,7 +20,7 @@ from engine.networks.formats.geography import (
     repeats,
 )
 from engine.networks.formats.own_files import OWN_UNIT
-from engine.networks.geo_origin import GeoOrigin, Place, ProjectedOrigin, is_zero_unknown
+from engine.networks.geo_origin import WITHOUT_FIX, GeoOrigin, Place, ProjectedOrigin, without_fix
 from ringcast._labels import builtin
 
 if TYPE_CHECKING:
@@ -44,9 +44,11 @@ def positions_of(
     has_metres = any(at and not (place and repeats((at["x"], at["y"]), place)) for at, place in pairs)
     if not has_metres and sum(map(bool, places)) >= max(2, len(places) / 4):
         return _on_map(places)
-    if is_zero_unknown([(at["x"], at["y"]) for at in positions if at]):
-        notes.append("0, 0 in pos was read as an unknown position")
-        positions = [at if at and (at["x"] or at["y"]) else {} for at in positions]
+    if not any(positions):
+        positions = _from_x_and_y(graph, notes, path)
+    if odd := without_fix([(at["x"], at["y"]) for at in positions if at]):
+        positions = [at if at and (at["x"], at["y"]) not in odd else {} for at in positions]
+        notes.append(WITHOUT_FIX)
     placed = [position for position in positions if position]
     points = [(position["x"], position["y"]) for position in placed]
     lacks_unit = points and OWN_UNIT not in graph.graph
@@ -64,6 +66,18 @@ def positions_of(
     for position, point in zip(placed, points, strict=True):
         position["x"], position["y"] = point
     return positions, origin
+
+
+def _from_x_and_y(graph: nx.Graph[Any], notes: list[str], path: str) -> list[Position]:
+    """Return the attributes x, y and z of a graph that Ringcast exported in metres. Elsewhere, their unit is unknown."""
+    positions = []
+    for label, data in graph.nodes(data=True):
+        position = [data[axis] for axis in "xyz" if axis in data] if {"x", "y"} <= data.keys() else None
+        if position and graph.graph.get(OWN_UNIT) != "m":
+            notes.append("the node attributes x and y were ignored; put positions in metres into pos")
+            return [{} for _ in graph]
+        positions.append(_coordinates(position, f"{path}.nodes[{label!r}]"))
+    return positions
 
 
 def _on_map(places: list[Place | None]) -> tuple[list[Position], GeoOrigin]:

@@ -12,8 +12,10 @@ EARTH_M = 6_371_009.0
 DEGREE_M = EARTH_M * math.pi / 180
 FAR_M = 20_000
 """Positions that are all so far from 0, 0 are taken as the coordinates of a map."""
-_LEAST_EASTING_M = 160_000
-"""No point of UTM is nearer to 0, 0, and no radio on the ground reaches so far."""
+APART_M = 1_000_000
+"""No radio network has such a gap between its nodes."""
+_SITE_M = 200_000
+WITHOUT_FIX = f"positions {APART_M // 1000:,} km or more from the other nodes were read as unknown"
 _DECIMALS = 8
 """Up to the limit for coordinates, rounding to these decimals removes the error of floating-point numbers."""
 
@@ -71,8 +73,7 @@ class ProjectedOrigin(Part):
 
     def is_local(self, x: float, y: float) -> bool:
         """Whether the point lies so near 0, 0, and so far from the origin, that it cannot have true coordinates."""
-        is_on_map = math.hypot(self.x, self.y) >= _LEAST_EASTING_M and min(abs(self.x), abs(self.y)) >= FAR_M
-        return is_on_map and math.hypot(x, y) < FAR_M
+        return math.hypot(self.x, self.y) >= APART_M and math.hypot(x, y) < FAR_M
 
     def relative(self, x: float, y: float) -> tuple[float, float]:
         """Return true coordinates as counted from the origin."""
@@ -83,19 +84,25 @@ class ProjectedOrigin(Part):
         return round(x + self.x, _DECIMALS), round(y + self.y, _DECIMALS)
 
 
-def is_zero_unknown(points: Sequence[tuple[float, float]], origin: object = None) -> bool:
-    """Return whether the points include 0, 0 as the mark of a missing fix, because others lie on a map such as UTM.
+def without_fix(points: Sequence[tuple[float, float]], origin: object = None) -> set[tuple[float, float]]:
+    """Return the points that stand for a missing fix, because most points are a site on a map, APART_M from all others.
 
     `origin` is that of the network to which the points belong, if there is such a network.
 
-    >>> is_zero_unknown([(0, 0), (465_210, 5_247_130)]), is_zero_unknown([(0, 0), (30_000, 40_000)])
-    (True, False)
+    >>> without_fix([(-1, -1), (465_210, 5_247_130), (465_300, 5_247_130)])
+    {(-1, -1)}
+    >>> without_fix([(0, 0), (120_000, 110_000), (120_500, 110_200)])
+    set()
     """
-    known = [point for point in points if any(point)]
-    site = origin if isinstance(origin, ProjectedOrigin) else ProjectedOrigin.of(known)
-    if site is None or len(known) == len(points):
-        return False
-    return site.is_local(0, 0) and any(site.is_near(*point) for point in known)
+    known = {(origin.x, origin.y)} if isinstance(origin, ProjectedOrigin) else set()
+    distinct = sorted({*points, *known}, key=lambda point: (math.hypot(*point), point))
+    if len(distinct) < 3:
+        return set()
+    middle = known.pop() if known else distinct[len(distinct) // 2]
+    odd = {point for point in distinct if math.dist(point, middle) >= APART_M}
+    site = [point for point in distinct if point not in odd]
+    is_site = len(site) > 1 and is_far(site) and all(math.dist(point, middle) < _SITE_M for point in site)
+    return odd if is_site and (isinstance(origin, ProjectedOrigin) or len(site) >= len(odd)) else set()
 
 
 def is_far(points: Sequence[tuple[float, float]]) -> bool:

@@ -3,14 +3,20 @@
 A scenario that states true coordinates for its nodes keeps them, because its random shadowing depends on them.
 """
 
+import math
+from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
 from pydantic import ValidationError
 
 from engine.commands.registry import AnyCommand
-from engine.networks.geo_origin import ProjectedOrigin, is_far
+from engine.core.errors import ScenarioError
+from engine.networks.geo_origin import APART_M, ProjectedOrigin, is_far
 from engine.networks.topology import Topology
+
+_LEAST_EASTING_M = 160_000
+"""No point of UTM is nearer to 0, 0."""
 
 
 def with_relative_moves(document: dict[str, Any]) -> dict[str, Any]:
@@ -42,11 +48,38 @@ def projected_origin(document: Any) -> ProjectedOrigin | None:
 
 
 def relative_command(command: AnyCommand, topology: Topology) -> AnyCommand:
-    """Return a live command with its true coordinates, if it has any, counted from the network's origin."""
+    """Return a live command with its true coordinates, if it has any, counted from the network's origin.
+
+    Raises: ScenarioError
+    """
     origin = getattr(topology, "origin", None)
     if isinstance(origin, ProjectedOrigin):
-        return command.model_copy(update=_relative_event(command.model_dump(include={"x", "y"}), origin))
+        command = command.model_copy(update=_relative_event(command.model_dump(include={"x", "y"}), origin))
+        _check_command(command, topology, "event")
     return command
+
+
+def check_moves(topology: Topology, events: Sequence[AnyCommand], mobility: object) -> None:
+    """Raise ScenarioError if a command or the start of a path is very far from a network on a projected map."""
+    if isinstance(getattr(topology, "origin", None), ProjectedOrigin):
+        for k, event in enumerate(events):
+            _check_command(event, topology, f"events[{k}]")
+        for node, stops in getattr(mobility, "paths", {}).items():
+            for _, x, y in stops[:1]:
+                _check_point(x, y, topology, f"mobility.paths.{node}")
+
+
+def _check_command(command: AnyCommand, topology: Topology, path: str) -> None:
+    _check_point(getattr(command, "x", None) or 0, getattr(command, "y", None) or 0, topology, path)
+
+
+def _check_point(x: float, y: float, topology: Topology, path: str) -> None:
+    """Refuse relative coordinates that can only be a mistake, such as swapped axes, which a link would reveal."""
+    nodes = ((v.x, v.y) for v in getattr(topology, "nodes", ()) if v.x is not None)
+    if math.hypot(x, y) >= APART_M and all(math.dist((x, y), node) >= APART_M for node in nodes):
+        allowed = "x and y in the order of the network's file, or metres counted from the network's origin"
+        problem = f"this position is {APART_M // 1000:,} km or more from the network"
+        raise ScenarioError(path, f"{x:.15g}, {y:.15g}", allowed, problem)
 
 
 def _relative_event(event: Any, origin: ProjectedOrigin) -> Any:
@@ -78,8 +111,10 @@ def link_warnings(document: dict[str, Any]) -> list[str]:
     """
     nodes = [(v["x"], v["y"]) for v in document["topology"].get("nodes", ()) if "x" in v]
     stops = [(x, y) for path in document.get("mobility", {}).get("paths", {}).values() for _, x, y in path]
-    # 0, 0 is a position without a fix.
-    if not any(is_far([point for point in points if any(point)]) for points in (nodes, stops)):
+    # Single points count too, because outliers can bring the bounding box to 0, 0. Converted degrees may lie as far out.
+    has_degrees = "latitude" in (document["topology"].get("origin") or {})
+    is_on_map = not has_degrees and any(math.hypot(*point) >= _LEAST_EASTING_M for point in nodes + stops)
+    if not (is_on_map or any(is_far([p for p in points if any(p)]) for points in (nodes, stops))):
         return []
     return [
         "the link contains x and y as the scenario has them, and they may reveal where the nodes are; "

@@ -19,7 +19,7 @@ from engine.networks.formats import draft as network_draft
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.geography import around, check_not_degrees, flat, origin_of
-from engine.networks.geo_origin import AnyOrigin, GeoOrigin, Place, ProjectedOrigin, is_zero_unknown
+from engine.networks.geo_origin import WITHOUT_FIX, AnyOrigin, GeoOrigin, Place, ProjectedOrigin, without_fix
 
 
 class Stop(NamedTuple):
@@ -143,13 +143,18 @@ class Draft:
         check_not_degrees(points, name, allowed)
 
     def _leave_out_unknown_positions(self) -> None:
-        """Remove the waypoints at 0, 0 among coordinates such as UTM. A node waits at its first known position."""
+        """Remove the waypoints without a fix among coordinates such as UTM. A node waits at its first known position."""
         points = [(stop.x, stop.y) for path in self.stops.values() for stop in path]
-        if not is_zero_unknown(points, self.origin):
+        odd = without_fix(points, self.origin)
+        if isinstance(
+            self.origin, ProjectedOrigin
+        ):  # other points near 0, 0 may be relative, and are refused
+            odd = {point for point in odd if not (any(point) and self.origin.is_local(*point))}
+        if not odd:
             return
-        self.notes.append(f"positions left out, because 0, 0 means unknown: {points.count((0, 0)):,}")
+        self.notes.append(f"{WITHOUT_FIX}: {sum(point in odd for point in points):,}")
         for node, path in list(self.stops.items()):
-            known = [stop for stop in path if stop.x or stop.y]
+            known = [stop for stop in path if (stop.x, stop.y) not in odd]
             if not known:
                 del self.stops[node]
             elif known[0].t > path[0].t:

@@ -6,8 +6,11 @@
 
   /** The rule of `link_warnings` in engine/scenario/true_coordinates.py. */
   const FAR_M = 20_000
+  const LEAST_EASTING_M = 160_000
 
   function isFar(points: Point[]): boolean {
+    const origin = run.scenario?.topology['origin'] as { latitude?: number } | null | undefined
+    if (origin?.latitude === undefined && points.some((p) => Math.hypot(...p) >= LEAST_EASTING_M)) return true
     const known = points.filter(([x, y]) => x || y)
     const gap = (axis: 0 | 1): number =>
       known.every((p) => p[axis] > 0) || known.every((p) => p[axis] < 0)

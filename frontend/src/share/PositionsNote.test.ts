@@ -19,7 +19,30 @@ const UTM = { x: 465210, y: 5247130 }
 it.each([
   [{ topology: { nodes: [UTM, { x: 0, y: 0 }, {}] } }, true],
   [{ topology: {}, mobility: { paths: { a: [[0, UTM.x, UTM.y]] } } }, true],
-  [{ topology: { nodes: [UTM, { x: 5, y: -5 }] } }, false],
+  [{ topology: { nodes: [UTM, { x: -1, y: -1 }] } }, true],
+  [
+    {
+      topology: {
+        nodes: [
+          { x: 30000, y: 0 },
+          { x: -5, y: -5 },
+        ],
+      },
+    },
+    false,
+  ],
+  [
+    {
+      topology: {
+        nodes: [
+          { x: 3e5, y: 0 },
+          { x: -3e5, y: 0 },
+        ],
+        origin: { latitude: 0 },
+      },
+    },
+    false,
+  ],
 ])('warns of true coordinates in %j: %s', (scenario, warns) => {
   Object.assign(run, { scenario })
   expect(render(PositionsNote).body.includes('may reveal')).toBe(warns)

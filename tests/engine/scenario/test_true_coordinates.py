@@ -18,6 +18,7 @@ from engine.run.run import Run
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import decode
+from engine.scenario.true_coordinates import link_warnings
 from engine.sweeps.document import load_sweep
 from engine.sweeps.public import public_sweep
 from ringcast._graphs import as_topology, ignored_link_properties
@@ -195,17 +196,47 @@ def test_an_error_names_the_field_of_either_kind_of_origin(origin, path):
     assert caught.value.path == f"topology.origin.{path}"
 
 
-def test_a_node_without_a_fix_has_no_position_on_a_map():
-    file = open_file(f"{TABLE}d,0,0\n".encode()).network
+@pytest.mark.parametrize("odd", [(0, 0), (-1, -1), (-9999, -9999), (465210, 0), (9999999, 9999999)])
+def test_a_node_without_a_fix_has_no_position_on_a_map(odd):
+    file = open_file(f"{TABLE}d,{odd[0]},{odd[1]}\n".encode()).network
     assert (points(file.topology), file.topology.origin.model_dump()) == (RELATIVE, ORIGIN)
     assert "nodes without a position left out: 1 (d)" in file.notes
-    topology = load_topology(as_topology(graph_with(UTM | {"d": (0, 0)}), Labels(), "topology"))
+    topology = load_topology(as_topology(graph_with(UTM | {"d": odd}), Labels(), "topology"))
     assert points(topology) == [*RELATIVE, (None, None)]
 
 
-def test_a_gateway_at_zero_stays_beside_a_distant_site():
-    topology = open_file(b"id,x,y\ngateway,0,0\na,30000,40000\nb,30100,40000").network.topology
-    assert points(topology) == [(0, 0), (30000, 40000), (30100, 40000)]
+@pytest.mark.parametrize(
+    ("unit", "metres", "x", "y"), [("m", 1, 30000, 40000), ("m", 1, 600000, 700000), ("km", 1000, 1500, 1200)]
+)
+def test_a_gateway_at_zero_stays_beside_a_distant_site(unit, metres, x, y):
+    text = f"id,x ({unit}),y ({unit})\ngateway,0,0\na,{x},{y}\nb,{x + 10},{y}"
+    expected = [(0, 0), (x * metres, y * metres), ((x + 10) * metres, y * metres)]
+    assert points(open_file(text.encode()).network.topology) == expected
+
+
+def test_an_outlier_does_not_hide_true_coordinates_from_the_warning():
+    nodes = [{"x": x, "y": y} for x, y in [*UTM.values(), (-1, -1)]]
+    assert link_warnings({"topology": {"nodes": nodes}})
+    wide = [{"x": -3e5, "y": 0}, {"x": 3e5, "y": 0}]
+    assert not link_warnings({"topology": {"nodes": wide, "origin": {"latitude": 47, "longitude": 8}}})
+
+
+def test_a_move_with_swapped_axes_is_refused():
+    swapped = {"do": "add-node", "id": "d", "x": 5247030, "y": 465220}
+    mobility = {"kind": "trace", "paths": {"a": [[0, 5247030, 465220]]}}
+    for move in ({"events": [swapped | {"t": 1}]}, {"mobility": mobility}):
+        with pytest.raises(ScenarioError, match="1,000 km or more from the network"):
+            load_scenario(site(**move))
+    with pytest.raises(ScenarioError, match="1,000 km or more from the network"):
+        Run(load_scenario(site()), engine="interpreted").command(swapped)
+
+
+def test_x_and_y_of_a_graph_count_only_in_an_export_of_ringcast():
+    graph = nx.parse_graphml(write_network(open_file(TABLE.encode()).network.topology.build(), "graphml"))
+    assert points(load_topology(as_topology(graph, Labels(), "topology"))) == RELATIVE
+    graph.graph.clear()
+    assert points(load_topology(as_topology(graph, Labels(), "topology"))) == [(None, None)] * 3
+    assert "x and y were ignored" in ignored_link_properties(graph)[0]
 
 
 @pytest.mark.parametrize("network", [{}, {"nodes": list(UTM), "origin": ProjectedOrigin(**ORIGIN)}])
