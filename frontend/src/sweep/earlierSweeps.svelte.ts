@@ -5,16 +5,19 @@ import { sweepsApi } from './api'
 import { hasEnded } from './progressSocket'
 
 const REFRESH_MS = 2000
+/** Another tab, another owner or the operator can resume or delete a sweep that has ended. */
+const ENDED_REFRESH_MS = 10_000
 
 export class EarlierSweeps {
   jobs = $state.raw<Job[]>([])
   problem = $state.raw<Problem | null>(null)
 
-  /** It must be created by a component, because it follows unfinished sweeps until that component is gone. */
+  /** It must be created by a component, because it follows the sweeps until that component is gone. */
   constructor() {
     $effect(() => {
-      if (this.jobs.every(hasEnded)) return undefined
-      const timer = setInterval(() => document.hidden || void this.load(), REFRESH_MS)
+      if (!this.jobs.length) return undefined
+      const periodMs = this.jobs.every(hasEnded) ? ENDED_REFRESH_MS : REFRESH_MS
+      const timer = setInterval(() => document.hidden || void this.load(), periodMs)
       return () => clearInterval(timer)
     })
   }

@@ -59,6 +59,7 @@
             {/if}
           </div>
           {#if hasNamesake(job)}<SavedSubject id={job.id} />{/if}
+          <p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>
           <!-- The confirmation is away from the ×, so that a double click deletes nothing. -->
           {#if doomed === job.id}
             <p>Its results are lost, unless somebody else has started it too.</p>
@@ -66,7 +67,7 @@
               <button class="link warned" onclick={() => void earlier.remove(job.id)}>Delete my sweep</button>
               <button class="link" onclick={() => (doomed = '')}>Keep</button>
             </p>
-          {:else}<p><StateSign state={job.state} /> {how(job)} · {when(job.made)}</p>{/if}
+          {/if}
           {#if job.outdated}<p>Engine {job.engine}</p>{/if}
         </CardFrame>
       {/snippet}
