@@ -69,7 +69,9 @@ def _steps_back(times: Sequence[float], series: Sequence[Hashable]) -> Iterator[
     rows_by_series = defaultdict(list)
     for k, key in enumerate(series):
         rows_by_series[key].append(k)
-    for rows in rows_by_series.values():
+    # In a shuffled file, some series happen to run forwards and others backwards. Three rows show no direction.
+    directions = {_is_reversed(times, rows) for rows in rows_by_series.values() if len(rows) > 3}
+    for rows in rows_by_series.values() if len(directions) < 2 else ():
         yield from _repetitions(times, rows, is_one_series=True)
     # If the rows are grouped by their series, each group begins again.
     is_grouped = sum(1 for _ in groupby(series)) == len(rows_by_series) < len(series)
@@ -81,8 +83,8 @@ def _steps_back(times: Sequence[float], series: Sequence[Hashable]) -> Iterator[
 def _repetitions(times: Sequence[float], rows: Sequence[int], is_one_series: bool) -> list[tuple[int, int]]:
     """Return the large steps back among these rows, if each can be the end of another summer."""
     steps = [(times[a] - times[b], a, b) for a, b in pairwise(rows)]
-    if sum(size > 0 for size, _, _ in steps) > max(1, sum(size < 0 for size, _, _ in steps)):
-        steps = [(-size, b, a) for size, a, b in steps]  # the latest row comes first
+    if _is_reversed(times, rows):
+        steps = [(-size, b, a) for size, a, b in steps]
     largest = max((size for size, _, _ in steps), default=-1)
     # A log with one row an hour does not step back, but has the same time twice.
     is_hourly = is_one_series and any(size == -HOUR_S for size, _, _ in steps)
@@ -91,6 +93,12 @@ def _repetitions(times: Sequence[float], rows: Sequence[int], is_one_series: boo
     large = [(a, b) for size, a, b in steps if size >= largest / 2]
     are_on_other_days = len({times[a] // DAY_S for a, _ in large}) == len(large)
     return large if are_on_other_days and all(_is_repeated(times[a], times[b]) for a, b in large) else []
+
+
+def _is_reversed(times: Sequence[float], rows: Sequence[int]) -> bool:
+    """Return whether most steps among these rows go back, because the latest row comes first."""
+    steps = [times[b] - times[a] for a, b in pairwise(rows)]
+    return sum(step < 0 for step in steps) > max(1, sum(step > 0 for step in steps))
 
 
 def _is_repeated(before: float, after: float) -> bool:
