@@ -68,7 +68,7 @@ def _registrable(sent: ProtocolSpec | PickledClass, digest: str) -> ProtocolSpec
     return dataclasses.replace(spec, origin=dataclasses.replace(spec.origin, digest=digest))
 
 
-def _make_class(hooked: list[type], make: Callable[..., type], *arguments: Any) -> type:
+def make_class(hooked: list[type], make: Callable[..., type], *arguments: Any) -> type:
     """Create a class without the `__init_subclass__` of the copied bases `hooked`, whose effects are copied too."""
     hooks = {base: hook for base in hooked if (hook := vars(base).get("__init_subclass__"))}
     for base in hooks:
@@ -80,7 +80,7 @@ def _make_class(hooked: list[type], make: Callable[..., type], *arguments: Any) 
             type.__setattr__(base, "__init_subclass__", hook)
 
 
-def _set_function(
+def set_function(
     set_state: Callable[[Any, Any], None], function: FunctionType, state: Any, definition: str | None = None
 ) -> None:
     """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals.
@@ -93,12 +93,12 @@ def _set_function(
     function.__globals__["__builtins__"] = cast("Any", function).__builtins__
 
 
-def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
+def make_cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
     """Wrap a function in a new `lru_cache` with these parameters, when it is unpickled."""
     return lru_cache(**parameters)(function)
 
 
-def _dispatcher(functions: dict[type, FunctionType]) -> Any:
+def make_dispatcher(functions: dict[type, FunctionType]) -> Any:
     """Rebuild a function with `singledispatch` from its variants, when it is unpickled."""
     dispatcher = singledispatch(functions[object])
     for kind, function in functions.items():

@@ -27,7 +27,7 @@ from engine.plain import own_modules
 from engine.plain.own_modules import Use
 from engine.plugins import loaded_source, loops, parts
 from engine.plugins.class_hash import Annotations, is_dispatcher
-from engine.plugins.pickles import _cached, _dispatcher, _make_class, _set_function
+from engine.plugins.pickles import make_cached, make_class, make_dispatcher, set_function
 from engine.plugins.storable import Storage, WholeScript, refuse_unnamed
 from engine.plugins.type_pickles import TypePickles
 
@@ -161,7 +161,7 @@ class Pickled:
             state,
             None,
             None,
-            partial(_set_function, rest[-1], definition=definition),
+            partial(set_function, rest[-1], definition=definition),
         )
 
     def _class(self, cls: type, make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
@@ -179,7 +179,7 @@ class Pickled:
                 body["__slots__"] = vars(cls)["__slots__"]
         # With its tracking id, the last argument but one, unpickling would overwrite an earlier copy or the original.
         hooked = [x for x in cls.__mro__[1:] if "__init_subclass__" in vars(x) and self._is_own(x)]
-        return _make_class, (hooked, make, *arguments[:-2], None, arguments[-1]), state, *rest
+        return make_class, (hooked, make, *arguments[:-2], None, arguments[-1]), state, *rest
 
     def _culprit(self) -> str:
         """Name the variable that cannot be pickled, for an error message. Return "" if none is found."""
@@ -222,9 +222,9 @@ def _special(value: Any, *, is_own: bool) -> Any:
     if isinstance(value, LazyImport):  # the import has failed, and this raises its error
         value.resolve()
     if is_own and isinstance(value, _lru_cache_wrapper):  # pickle would store only its name
-        return _cached, (value.__wrapped__, value.cache_parameters())
+        return make_cached, (value.__wrapped__, value.cache_parameters())
     if is_own and is_dispatcher(value):
-        return _dispatcher, (dict(value.registry),)
+        return make_dispatcher, (dict(value.registry),)
     return None
 
 

@@ -24,8 +24,16 @@ MOVED = {
     "engine.layers.zones:leads": "engine.layers.zone_state:leads",
     "engine.plain._node_numbers": "engine.plain.node_numbers",
     "engine.plain._set_views": "engine.plain.set_views",
-    "engine.plugin_transfer:_cached": "engine.plugins.pickles:_cached",
+    "engine.plugin_transfer:_cached": "engine.plugins.pickles:make_cached",
     "engine.plugins._pickles": "engine.plugins.pickles",
+    "engine.plugins._pickles:_cached": "engine.plugins.pickles:make_cached",
+    "engine.plugins._pickles:_dispatcher": "engine.plugins.pickles:make_dispatcher",
+    "engine.plugins._pickles:_make_class": "engine.plugins.pickles:make_class",
+    "engine.plugins._pickles:_set_function": "engine.plugins.pickles:set_function",
+    "engine.plugins.pickles:_cached": "engine.plugins.pickles:make_cached",
+    "engine.plugins.pickles:_dispatcher": "engine.plugins.pickles:make_dispatcher",
+    "engine.plugins.pickles:_make_class": "engine.plugins.pickles:make_class",
+    "engine.plugins.pickles:_set_function": "engine.plugins.pickles:set_function",
 }
 """The present place of each stored MODULE:NAME, or of a whole MODULE."""
 
