@@ -102,7 +102,7 @@ def without_fix(points: Sequence[tuple[float, float]], origin: object = None) ->
     odd = {point for point in distinct if math.dist(point, middle) >= APART_M}
     site = [point for point in distinct if point not in odd]
     is_site = len(site) > 1 and is_far(site) and all(math.dist(point, middle) < _SITE_M for point in site)
-    return odd if is_site and (isinstance(origin, ProjectedOrigin) or len(site) >= len(odd)) else set()
+    return odd if is_site and (isinstance(origin, ProjectedOrigin) or len(site) > len(odd)) else set()
 
 
 def is_far(points: Sequence[tuple[float, float]]) -> bool:
