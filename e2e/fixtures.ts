@@ -55,6 +55,8 @@ interface PerTest {
 
 export interface PerWorker {
   server: Server
+  /** Only this machine can reach the server, so it lists all its sweeps: `test.use({ privateServer: true })`. */
+  privateServer: boolean
   /** The web UI without a server, on a static host and as the standalone HTML file. */
   staticHost: StaticHost
   /** Whether the web UI is loaded from a static host. */
@@ -72,10 +74,12 @@ export const test = base.extend<PerTest, PerWorker>({
     { scope: 'worker' },
   ],
 
+  privateServer: [false, { option: true, scope: 'worker' }],
+
   server: [
-    async ({}, use) => {
+    async ({ privateServer }, use) => {
       // Opening the sweep form would start Spark. Tests that run sweeps have their own server.
-      const server = await Server.create(WITHOUT_SPARK)
+      const server = await Server.create({ ...WITHOUT_SPARK, ...(privateServer && { RINGCAST_HOSTS: '' }) })
       await server.addReleasedSweep() // for the tests of the result page
       await server.up()
       await use(server)

@@ -60,6 +60,8 @@ async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unk
     )
 }
 
+test.use({ privateServer: true }) // the released sweep is opened from the list
+
 test.describe('Back to Why? in another branch', () => {
   test.use({ expectedErrors: [/status of 4\d\d.*\/why/] })
 

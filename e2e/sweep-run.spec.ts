@@ -11,6 +11,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const shown = (page: Page) => expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
 const drawn = (page: Page) => page.evaluate(() => window.ringcast.drawnNodes().length)
 
+test.use({ privateServer: true }) // the released sweep is opened from the list
+
 test('one session replays the chosen runs, and the run in Play stays as it is @slow @covers:views', async ({
   page,
   server,
