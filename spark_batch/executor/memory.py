@@ -14,6 +14,7 @@ import threading
 import warnings
 from collections.abc import Callable
 from multiprocessing.connection import Connection
+from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
@@ -30,9 +31,8 @@ class LimitedProcess:
     def __init__(self, mb: float) -> None:
         self.mb = mb
         self._pipe, childs_end = multiprocessing.Pipe()
-        self._process = multiprocessing.get_context("fork").Process(
-            target=_serve, args=(childs_end, mb), daemon=True
-        )
+        fork: Any = multiprocessing.get_context("fork")  # Windows lacks it, but runs no sweeps
+        self._process: BaseProcess = fork.Process(target=_serve, args=(childs_end, mb), daemon=True)
         # The other threads of a worker belong to Arrow and to the lifeline, and the child uses neither.
         with warnings.catch_warnings(action="ignore", category=DeprecationWarning), childs_end:
             self._process.start()
