@@ -3,10 +3,10 @@
 import argparse
 from argparse import Action, ArgumentParser
 
-from backend import cli
-from backend.cli.help import GROUPS
-from backend.research import bench
 from docs_site.markup import blocks, plain, sentence, table
+from ringcast import cli
+from ringcast.cli.help import GROUPS
+from ringcast.research import bench
 from spark_batch.__main__ import parser as spark_parser
 
 COLUMNS = 88

@@ -3,9 +3,12 @@
 import csv
 from collections.abc import Sequence
 
-from backend.research import battery_comparison as battery
-from backend.research import lora_comparison as lora
-from backend.research.figures.systems_runs import (
+from backend.settings import ROOT
+from docs_site import demo
+from docs_site.markup import blocks, plain, section, table
+from ringcast.research import battery_comparison as battery
+from ringcast.research import lora_comparison as lora
+from ringcast.research.figures.systems_runs import (
     COLUMNS,
     Point,
     has_access_links,
@@ -13,10 +16,7 @@ from backend.research.figures.systems_runs import (
     standings_in,
     sweep,
 )
-from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
-from backend.settings import ROOT
-from docs_site import demo
-from docs_site.markup import blocks, plain, section, table
+from ringcast.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 
 LINKED = 3
 """Runs of a row that have a link. The page of a sweep opens all."""

@@ -3,11 +3,11 @@
 import csv
 from pathlib import Path
 
-from backend.research import equal_terms as equal
-from backend.research import paper_sweeps as papers
-from backend.research.system_sweeps import SETTINGS
 from backend.settings import ROOT
 from docs_site.markup import table
+from ringcast.research import equal_terms as equal
+from ringcast.research import paper_sweeps as papers
+from ringcast.research.system_sweeps import SETTINGS
 
 _VARIANTS = {
     "PSVR": ("psvr", "default"),

@@ -2,12 +2,12 @@
 
 import re
 
-from backend.research.figures import FIGURES
 from docs_site import verdicts
 from docs_site.markup import WRITTEN_BY, blocks, plain, sentence
 from docs_site.psvr_summary import first_screen
 from docs_site.verdicts import Claim, claims_in, label
 from engine.registry import BUILT_IN
+from ringcast.research.figures import FIGURES
 
 PAPERS = verdicts.PAPERS | {"systems": "the comparison of all protocols", "tuning": "the parameter tuning"}
 """By how the names of their figures begin."""

@@ -11,7 +11,6 @@ from dataclasses import replace
 from backend.demos import counterexamples, passed_searches
 from backend.demos.counterexamples import Limit
 from backend.demos.passed_searches import PassedCheck, PassedSearch
-from backend.headless.check_pool import Pool
 from engine.argument_parser import Parser
 from engine.check import exhaustive
 from engine.check.case import InvalidCase
@@ -25,6 +24,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, PROTOCOLS
+from ringcast.headless.check_pool import Pool
 
 WRONG_DELIVERIES = (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)
 SEARCHED, SHRUNK = 40, 3

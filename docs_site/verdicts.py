@@ -4,9 +4,9 @@ import json
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from backend.research.figures import FIGURES
 from backend.settings import ROOT
 from docs_site.markup import WRITTEN_BY, blocks, plain, table
+from ringcast.research.figures import FIGURES
 
 PAGE = "figures/verdicts.md"
 PAPERS = {"psvr": "PSVR", "ringps": "RingPS", "hash": "Hash", "spine": "SPINE", "mft": "MFT-PubSub"}

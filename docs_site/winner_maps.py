@@ -1,9 +1,9 @@
 """Writes the tables of the winner maps into the comparison of the protocols, from the stored verdicts."""
 
 from backend import examples
-from backend.research import winner_maps as maps
 from backend.settings import ROOT
 from docs_site.markup import blocks, table
+from ringcast.research import winner_maps as maps
 
 PAGE = ROOT / "docs" / "comparison.md"
 BEGIN = "<!-- `python -m docs_site.tracked` writes the maps. Do not edit them. -->"

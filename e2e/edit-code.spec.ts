@@ -156,7 +156,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
     const flags = ['--until', end_s, '--plugin', plugin, '--report', resolve(info.outputDir, 'report.json')]
     const { stderr } = await promisify(execFile)(
       '.venv/bin/python',
-      ['-m', 'backend.cli', 'run', scenario, ...flags],
+      ['-m', 'ringcast', 'run', scenario, ...flags],
       { cwd: ROOT },
     )
     expect(stderr).toContain('<b>lost</b> at 11')

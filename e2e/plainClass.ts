@@ -83,7 +83,7 @@ export async function editPlainClass(page: Page, folder: string): Promise<void> 
   ]
   await promisify(execFile)(
     '.venv/bin/python',
-    ['-m', 'backend.cli', 'run', resolve(folder, 'scenario.json'), ...flags],
+    ['-m', 'ringcast', 'run', resolve(folder, 'scenario.json'), ...flags],
     { cwd: resolve(import.meta.dirname, '..') },
   )
   expect(JSON.parse(await readFile(resolve(folder, 'report.json'), 'utf8'))).toMatchObject({ digest })

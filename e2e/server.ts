@@ -70,7 +70,7 @@ export class Server {
   async up(): Promise<void> {
     const child = spawn(
       join(this.root, PYTHON),
-      ['-m', 'backend.cli', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`, ...this.flags],
+      ['-m', 'ringcast', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`, ...this.flags],
       {
         cwd: this.root,
         env: {

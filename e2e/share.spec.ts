@@ -286,7 +286,7 @@ test('a run is exported as SVG, PNG, a video and a citation that reproduces its 
   const [, digest, until_s] = /Digest (\w{16}) at .*-\{\}-until ([\d.]+)/.exec(cited) ?? []
   const { stdout } = spawnSync(
     '.venv/bin/python',
-    ['-m', 'backend.cli', 'run', '-', '--until', until_s ?? ''],
+    ['-m', 'ringcast', 'run', '-', '--until', until_s ?? ''],
     {
       cwd: resolve(import.meta.dirname, '..'),
       input: await saved('Scenario'),

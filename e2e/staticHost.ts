@@ -30,7 +30,7 @@ export interface StaticHost {
 
 export async function startStaticHost(api: string): Promise<StaticHost> {
   const folder = mkdtempSync(join(tmpdir(), 'ringcast-page-'))
-  const written = spawnSync(join(ROOT, '.venv/bin/python'), ['-m', 'backend.cli', 'page', '--out', folder], {
+  const written = spawnSync(join(ROOT, '.venv/bin/python'), ['-m', 'ringcast', 'page', '--out', folder], {
     cwd: ROOT,
     encoding: 'utf8',
   })

@@ -23,7 +23,7 @@ test.use({ expectedErrors: [/status of 403/] })
 test('a click kills a process of a testbed, and nothing offers a replay @slow @covers:real-nodes', async ({
   page,
 }) => {
-  const command = ['-m', 'backend.cli', 'testbed', '-', '--serve', '--port', '0']
+  const command = ['-m', 'ringcast', 'testbed', '-', '--serve', '--port', '0']
   const testbed = spawn(join(ROOT, '.venv/bin/python'), command, { cwd: ROOT })
   const ended = once(testbed, 'exit')
   try {

@@ -12,13 +12,13 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from backend.inputs.input_options import OPTIONS
 from engine.core.errors import ScenarioError
 from ringcast import _frames
 from ringcast._graphs import is_graph
 from ringcast._inputs import FIELDS, data_of, is_file
 from ringcast._labels import builtin
 from ringcast._plain import Converter, in_order, is_list
+from ringcast.inputs.input_options import OPTIONS
 
 STATIC = {"kind": "static"}
 LONGEST_LABEL = 90

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 from os import PathLike
 from typing import Any
 
-from backend.headless.check_pool import MAX_PROCESSES, Pool
 from backend.settings import PAGE
 from backend.system.terminal import MAX_COUNT, progress_bar
 from engine.check.answer import under_check
@@ -24,6 +23,7 @@ from engine.documents.limits import MAX_SEED
 from engine.plain.protocol import Protocol
 from ringcast._labels import builtin
 from ringcast._plain import Converter
+from ringcast.headless.check_pool import MAX_PROCESSES, Pool
 
 
 @dataclass(frozen=True)

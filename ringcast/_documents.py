@@ -8,8 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
 from backend import examples
-from backend.inputs.files import read_file
-from backend.inputs.links import is_link, read_link
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
@@ -24,6 +22,8 @@ from ringcast._graphs import is_graph
 from ringcast._labels import Labels
 from ringcast._messages import warn
 from ringcast._plain import Converter, is_list
+from ringcast.inputs.files import read_file
+from ringcast.inputs.links import is_link, read_link
 
 if TYPE_CHECKING:
     import networkx as nx

@@ -12,7 +12,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from backend.inputs.inputs import Input, Loaded
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.networks.explicit import Explicit
@@ -21,6 +20,7 @@ from engine.networks.formats.draft import Draft
 from engine.networks.formats.titles import columns_of, is_delivery_ratio, is_id, is_loss, is_neighbour
 from engine.networks.formats.unit_names import SECONDS, unit_in
 from ringcast._labels import Labels, builtin, text_of
+from ringcast.inputs.inputs import Input, Loaded
 
 LISTS = {
     re.compile(r"topology\.links"): ("source", "target"),

@@ -8,16 +8,6 @@ from contextlib import suppress
 from typing import Any
 
 from backend.errors import Refusal
-from backend.inputs.input_options import OPTIONS, Given, by_file
-from backend.inputs.inputs import (
-    Input,
-    Loaded,
-    load_movements,
-    load_network,
-    notes_on_range,
-    with_range,
-    without_offer,
-)
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
@@ -28,6 +18,16 @@ from ringcast import _frames
 from ringcast._graphs import ignored_link_properties, is_graph
 from ringcast._labels import Labels, builtin
 from ringcast._messages import errors_with_keywords, warn, with_keywords
+from ringcast.inputs.input_options import OPTIONS, Given, by_file
+from ringcast.inputs.inputs import (
+    Input,
+    Loaded,
+    load_movements,
+    load_network,
+    notes_on_range,
+    with_range,
+    without_offer,
+)
 
 log = logging.getLogger("ringcast")
 

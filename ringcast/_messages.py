@@ -7,9 +7,9 @@ import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from backend.inputs.input_options import OPTIONS
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import COLUMNS
+from ringcast.inputs.input_options import OPTIONS
 
 _OWN_PACKAGES = ("backend", "ringcast")
 _KEYWORDS = {option.flag: name for name, option in OPTIONS.items()} | {

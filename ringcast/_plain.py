@@ -10,7 +10,6 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from backend.inputs.input_options import OPTIONS
 from engine.core.declare import Param, ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS
@@ -22,6 +21,7 @@ from ringcast._graph_positions import refuse_degrees
 from ringcast._graphs import as_topology, is_graph
 from ringcast._inputs import FIELDS, Inputs, data_of, is_file
 from ringcast._labels import Labels, builtin
+from ringcast.inputs.input_options import OPTIONS
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
 ONE_NODE = re.compile(r"events\.\d+\.(node|to|from)|topology\.nodes\.\d+\.id")

@@ -6,8 +6,6 @@ from contextlib import contextmanager
 from functools import cached_property
 from typing import Any
 
-from backend.headless.switching import EVENTS_PER_SLICE, play_to_end
-from backend.headless.unwatched import needs_layout, start_run
 from backend.settings import PAGE
 from backend.system.memory import available_bytes
 from backend.system.terminal import progress_bar
@@ -30,6 +28,8 @@ from ringcast._labels import ByLabel
 from ringcast._messages import warn
 from ringcast._node_state import declared_states
 from ringcast._recording import Recording, interval_starts
+from ringcast.headless.switching import EVENTS_PER_SLICE, play_to_end
+from ringcast.headless.unwatched import needs_layout, start_run
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
 ENGINES = ("auto", "compiled", "interpreted")

@@ -11,7 +11,6 @@ from math import inf
 from operator import itemgetter
 from typing import Any
 
-from backend.headless.unwatched import needs_layout
 from engine.core.errors import ScenarioError
 from engine.core.own_metrics import own_columns, unknown_warning
 from engine.registry import PROTOCOLS
@@ -25,6 +24,7 @@ from engine.run.run import Run
 from engine.sweeps.metrics import measured, metrics_of
 from ringcast._messages import warn
 from ringcast._recording import Recording, interval_starts, need_recording
+from ringcast.headless.unwatched import needs_layout
 
 
 def over_time(

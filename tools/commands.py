@@ -115,7 +115,7 @@ def _run(rest: Sequence[str]) -> int:
         stdin=lifeline,
         stdout=DEVNULL,
     )
-    serve = [str(PYTHON), "-m", "backend.cli", "serve", *rest]
+    serve = [str(PYTHON), "-m", "ringcast", "serve", *rest]
     sys.stdout.flush()
     env = {"RINGCAST_COMPILE_AHEAD": "1"} | environment()  # compiles the protocols in the background
     os.execve(serve[0], serve, env)

@@ -13,11 +13,11 @@ import json
 from string import Formatter
 
 from backend import examples
-from backend.research import lora_comparison as lora
-from backend.research import system_sweeps as sweeps
-from backend.research import wake_interval as wake
-from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
+from ringcast.research import lora_comparison as lora
+from ringcast.research import system_sweeps as sweeps
+from ringcast.research import wake_interval as wake
+from ringcast.research.figures.systems_runs import Point, standings_in
 from tools import card_parts as parts
 from tools import map_cards, paper_cards
 from tools.card_parts import Card

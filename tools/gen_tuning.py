@@ -9,8 +9,8 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from backend.research import tuning
 from engine.registry import PROTOCOLS
+from ringcast.research import tuning
 
 ROOT = Path(__file__).parents[1]
 RESULTS = ROOT / "docs" / "figures" / "tuning.csv"

@@ -1,8 +1,8 @@
 """Defines the cards of the ready winner maps, with the engine's stored verdicts on the ideal radio."""
 
 from backend import examples
-from backend.research import winner_maps as maps
-from backend.research.figures.systems_runs import sweep
+from ringcast.research import winner_maps as maps
+from ringcast.research.figures.systems_runs import sweep
 from tools import card_parts as parts
 from tools.card_parts import Card
 

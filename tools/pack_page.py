@@ -23,8 +23,7 @@ from tools import notices
 SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
-    "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
-    "backend/headless/", "backend/inputs/", "backend/server/",
+    "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/real/", "backend/server/",
     "backend/live/running/testbed_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",

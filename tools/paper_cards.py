@@ -5,8 +5,8 @@ from collections import Counter
 from urllib.parse import urlencode
 
 from backend import examples
-from backend.research import paper_sweeps as papers
-from backend.research.figures.systems_runs import sweep
+from ringcast.research import paper_sweeps as papers
+from ringcast.research.figures.systems_runs import sweep
 from tools import card_parts as parts
 from tools.card_parts import Card
 

@@ -17,7 +17,7 @@ def make(address: str) -> None:
     folder = FILE.parent / "page"
     carry_out(
         "write the folder",
-        [PYTHON, "-m", "backend.cli", "page", "--out", folder, "--address", address],
+        [PYTHON, "-m", "ringcast", "page", "--out", folder, "--address", address],
         ours=True,
     )
     say(

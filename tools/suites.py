@@ -35,9 +35,9 @@ _COMPILED = [
     "tests/engine/mobility/test_moving_clients.py",
     "tests/engine/protocols/test_spine.py",
     "tests/engine/run/test_worst_start.py",
-    "tests/backend/cli/test_compile.py",
+    "tests/ringcast/cli/test_compile.py",
 ]
-_RESEARCH = ["tests/backend/research"]
+_RESEARCH = ["tests/ringcast/research"]
 
 _QUICK = [
     "tests/engine/interpreted/test_event_queue.py",

@@ -18,7 +18,7 @@ log = logging.getLogger("ringcast")
 
 WAIT_S = 5.0
 """The delay after the start of the server, so that compiling does not slow down the first visit."""
-COMMAND = (sys.executable, "-P", "-m", "backend.cli", "compile", "--idle")
+COMMAND = (sys.executable, "-P", "-m", "ringcast", "compile", "--idle")
 
 
 class Precompiler:

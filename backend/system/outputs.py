@@ -20,7 +20,7 @@ FOLDER = "a folder that can be written"
 
 
 def output_file(text: str) -> str:
-    """Parse an option that names a file for `backend.inputs.files.open_output`, and check that it can be written."""
+    """Parse an option that names a file for `ringcast.inputs.files.open_output`, and check that it can be written."""
     with _as_argument():
         name = local_name(text, "")
         if name not in ("", "-"):  # an empty name asks for no file

@@ -3,7 +3,7 @@
 Beyond the range lies a ring in which the signal fades out. The log-odds that a frame arrives fall linearly with the area
 that a pair's distance covers, from +EDGE at the inner edge of the ring to −EDGE at its outer edge. Each direction adds its
 own offset, with a triangular distribution. EDGE and OFFSET were fitted to the delivery ratios of the links on channel 26
-of the IoT-LAB Grenoble trace; `backend.research.measured_links` compares the result with the trace.
+of the IoT-LAB Grenoble trace; `ringcast.research.measured_links` compares the result with the trace.
 """
 
 from dataclasses import replace

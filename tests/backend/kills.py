@@ -48,7 +48,7 @@ class Victim:
         self.start()
 
     def start(self) -> None:
-        command = [sys.executable, "-m", "backend.cli", "serve", "--port", str(self.port)]
+        command = [sys.executable, "-m", "ringcast", "serve", "--port", str(self.port)]
         self.process = subprocess.Popen(
             command, env=self.env, stdout=subprocess.PIPE, stderr=self.log, text=True
         )

@@ -138,7 +138,7 @@ def main(count: int) -> int:
     with TemporaryDirectory() as folder:
         changes = {"DATA": folder, "CREATE_RATE": "1000000", "CREATE_BURST": "1000000"}
         env = {**os.environ, **{f"RINGCAST_{name}": value for name, value in changes.items()}}
-        command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
+        command = [sys.executable, "-m", "ringcast", "serve", "--port", "0"]
         with open(os.path.join(folder, "log"), "w+") as log:
             server = subprocess.Popen(command, env=env, stdout=subprocess.PIPE, stderr=log, text=True)
             assert server.stdout is not None

@@ -7,9 +7,9 @@ import pytest
 
 import ringcast
 from backend.catalogue import networks
-from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.scenario.share_link import decode
+from ringcast.cli import main
 from tests.engine.networks.formats.test_device_evidence import SECTIONS, node, printed
 
 

@@ -10,13 +10,13 @@ import pytest
 import ringcast
 from backend.catalogue import networks
 from backend.catalogue.file_formats import RefusedFile
-from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.device import Device
 from engine.networks.formats.format import Content
 from engine.scenario.read_file import all_formats, open_file
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.engine.networks.formats.test_device_evidence import APP, MESHCORE_APP, SECTIONS, printed
 from tests.engine.networks.formats.test_node_lists import MESHTASTIC
 

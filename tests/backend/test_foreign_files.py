@@ -8,15 +8,15 @@ import subprocess
 import pytest
 
 from backend.http import static_page
-from backend.inputs.files import open_output
 from backend.jobs import folders
 from backend.live.timeline.history import Curves
 from backend.live.timeline.snapshot_cache import Prepared, PreparedRun
-from backend.research.bench.report import replace_section
 from backend.server import certificate
 from engine.compiled import cache
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep
+from ringcast.inputs.files import open_output
+from ringcast.research.bench.report import replace_section
 from spark_batch.commands.cluster import Cluster
 from spark_batch.spark import java
 from tests.backend.http import test_static_page

@@ -8,7 +8,6 @@ import pytest
 
 import ringcast
 from backend.catalogue import networks
-from backend.cli import main
 from backend.live.streaming.trace_reader import TraceReader
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP
@@ -16,6 +15,7 @@ from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.sweeps.document import load_sweep
 from ringcast._documents import read_sweep_document
+from ringcast.cli import main
 from tests.engine.networks.formats.test_traces import measured_testbed
 from tests.engine.run.environment.test_link_traces import scenario as traced
 

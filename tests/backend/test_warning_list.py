@@ -6,7 +6,6 @@ import warnings
 import pytest
 
 import ringcast
-from backend.cli import main
 from backend.jobs import folders, results
 from backend.live.streaming import warning_cache
 from engine.core.warning_kinds import WarningKind as Kind
@@ -15,6 +14,7 @@ from engine.run.measure import warning_list
 from engine.run.measure.figures import figures
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
+from ringcast.cli import main
 from ringcast.declare import SUBSCRIPTIONS, ProtocolSpec
 from spark_batch.commands.sweep import _print_outcome
 from tests.backend import sweep_worker

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from backend.research.bench import main
-from backend.research.bench.ns3 import traffic
-from backend.research.bench.ns3.agreement import Comparison
-from backend.research.bench.ns3.cases import CASES, SEEDS, Case, floods
-from backend.research.bench.ns3.program import PACKAGES, Ns3
-from tests.backend.research.ns3_records import RECORDS, beside_the_records
+from ringcast.research.bench import main
+from ringcast.research.bench.ns3 import traffic
+from ringcast.research.bench.ns3.agreement import Comparison
+from ringcast.research.bench.ns3.cases import CASES, SEEDS, Case, floods
+from ringcast.research.bench.ns3.program import PACKAGES, Ns3
 from tests.long import apt
+from tests.ringcast.research.ns3_records import RECORDS, beside_the_records
 
 OTHERS = (
     Case("broadcast", "circle", 2, 78, 20, 200, 100),

@@ -21,7 +21,7 @@ def test_a_message_published_while_the_network_interface_is_gone_arrives_after_i
                 run("ip", "-n", network.name(k), "link", "set", "wlan0", "up")
 
         def start(k, *options):
-            node = [sys.executable, "-m", "backend.cli", "node", "--key-file", tmp_path / "key"]
+            node = [sys.executable, "-m", "ringcast", "node", "--key-file", tmp_path / "key"]
             command = ["timeout", "120", *network.inside(k), *node, "--interface", "wlan0", *options]
             process = stack.enter_context(subprocess.Popen(command, **PIPES))
             stack.callback(process.terminate)

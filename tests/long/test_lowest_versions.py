@@ -67,7 +67,7 @@ print(preview.picture(Shared(load_scenario(examples.scenario("psvr-fig5")), "2.1
 def test_the_lowest_and_the_locked_dependency_versions_give_the_same_run_digest(installed, engine):
     file = installed.home / "scenario.json"
     file.write_text(json.dumps(scenario("psvr")))
-    expected = succeed(sys.executable, "-m", "backend.cli", "run", file, "--engine=interpreted", cwd=ROOT)
+    expected = succeed(sys.executable, "-m", "ringcast", "run", file, "--engine=interpreted", cwd=ROOT)
     report = installed.run(installed.ringcast, "run", file, f"--engine={engine}")
     assert json.loads(report)["digest"] == json.loads(expected)["digest"]
 

@@ -75,7 +75,7 @@ class Mesh:
     def start(self, k):
         options = ["--mqtt", "127.0.0.1:1883"] if k in (NEAR, FAR) else []
         options += ["--name", k, "--interface", "mesh0", "--key-file", self.key]
-        self.nodes[k] = self.run(k, sys.executable, "-m", "backend.cli", "node", *options)
+        self.nodes[k] = self.run(k, sys.executable, "-m", "ringcast", "node", *options)
 
     def publish(self, k, topic, payload, *options):
         command = [*self.network.inside(k), "mosquitto_pub", "-q", "1", "-t", topic, "-s", *options]

@@ -10,8 +10,8 @@ from urllib.parse import quote, urljoin
 
 import pytest
 
-from backend.research.bench.browser import Browser
 from engine import ENGINE_VERSION
+from ringcast.research.bench.browser import Browser
 from tests.backend.support import scenario, wait_for
 from tests.long.hosting import Hosting, program
 from tools.console import ROOT

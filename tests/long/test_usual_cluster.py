@@ -188,7 +188,7 @@ def test_the_submitted_command_sweeps_a_plug_in_file(site, folder):
     site.run_with_archive(f"ringcast new mine\n{SUBMIT.replace('study.py', script)}", folder)
     (row,) = rows(Folder(folder / "results"))
     (folder / "run.json").write_text(json.dumps(scenario("mine") | {"seed": row["seed"]}))
-    local = succeed(sys.executable, "-m", "backend.cli", "run", "run.json", "--plugin=mine.py", cwd=folder)
+    local = succeed(sys.executable, "-m", "ringcast", "run", "run.json", "--plugin=mine.py", cwd=folder)
     assert (row["digest"], row["delivery_ratio"]) == (json.loads(local)["digest"], 1)
 
 

@@ -17,7 +17,7 @@ from tests.backend.support import scenario
 from tests.long.wine import Wine, windows_path
 from tests.pinned.runs import RADIOS, document, pins
 
-CLI = ("-m", "backend.cli")
+CLI = ("-m", "ringcast")
 COMPILED = [*(("psvr", radio) for radio in RADIOS), ("flooding", next(iter(RADIOS)))]
 PLAY = """
 import json, sys
@@ -27,7 +27,7 @@ print(json.dumps([outcome(load_scenario(document(*case)), sys.argv[1]) for case 
 """
 WRONG_REGISTRY = """
 import mimetypes, sys, winreg
-from backend.cli import main
+from ringcast.cli import main
 winreg.SetValueEx(winreg.CreateKey(winreg.HKEY_CLASSES_ROOT, ".js"), "Content Type", 0, winreg.REG_SZ, "text/plain")
 mimetypes.knownfiles.clear()  # Wine would find Linux's /etc/mime.types
 mimetypes.init()
@@ -36,7 +36,7 @@ sys.exit(main(["serve", "--port", "0"]))
 """
 FAILING_ACCEPT = """
 import asyncio, sys
-from backend.cli import main
+from ringcast.cli import main
 accept, errors = asyncio.IocpProactor.accept, [OSError(22, "gone", None, 64), OSError(22, "no buffers", None, 10055)]
 def fail_at_first(proactor, listener):
     if not errors:

@@ -10,7 +10,7 @@ from functools import cache
 
 import pytest
 
-from backend.cli import SPARK_COMMANDS, main
+from ringcast.cli import SPARK_COMMANDS, main
 from tests.backend.support import Serving, serving, settings_for
 from tests.released.support import COMMAND, HERE, frozen, get, plugin_flags, protocol_of, upgraded
 

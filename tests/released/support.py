@@ -32,7 +32,7 @@ from engine.scenario.scenario import in_full, load_scenario
 from tests.backend.support import Serving, Viewer, wait_for
 
 HERE = Path(__file__).parent
-COMMAND = [sys.executable, "-m", "backend.cli"]
+COMMAND = [sys.executable, "-m", "ringcast"]
 CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
 MODEL_CORRECTIONS = json.loads((HERE / "corrections.json").read_text("utf-8"))

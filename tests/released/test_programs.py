@@ -14,8 +14,6 @@ from operator import ge
 
 import pytest
 
-from backend import cli
-from backend.research import bench
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
@@ -23,6 +21,8 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.earlier.removed_metrics import REMOVED
+from ringcast import cli
+from ringcast.research import bench
 from spark_batch import __main__ as spark_main
 from tests.released.support import HERE, case, frozen, upgraded, versions
 

@@ -172,7 +172,7 @@ def test_a_released_claim_is_read_whole_and_a_new_claim_has_its_keys(version):
 
 @each_version("names.json", having="testbed")
 def test_the_testbed_report_keeps_its_released_keys(ringcast, tmp_path, monkeypatch, version):
-    monkeypatch.setattr("backend.cli.testbed.stop_as_with_ctrl_c", lambda: None)  # keeps pytest's signals
+    monkeypatch.setattr("ringcast.cli.testbed.stop_as_with_ctrl_c", lambda: None)  # keeps pytest's signals
     events = [
         {"t": 0, "do": "subscribe", "node": "1", "channel": "x"},
         {"t": 0.1, "do": "publish", "node": "0", "channel": "x"},

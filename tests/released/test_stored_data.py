@@ -11,7 +11,6 @@ from operator import gt
 import pytest
 from packaging.version import Version
 
-from backend.cli import main
 from backend.jobs import decisions, folders
 from engine.core.errors import ScenarioError
 from engine.run.report import run_report
@@ -19,6 +18,7 @@ from engine.run.run import Run
 from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import load_scenario
 from ringcast import read_sweep, register
+from ringcast.cli import main
 from spark_batch.__main__ import main as spark_main
 from tests.backend.support import kind
 from tests.released.support import (

@@ -11,10 +11,10 @@ import pandas as pd
 import pytest
 
 import ringcast
-from backend.cli import main
 from engine.scenario.scenario import as_document, load_scenario
 from ringcast._documents import read_sweep_document
 from ringcast._messages import with_keywords
+from ringcast.cli import main
 
 FILES = {
     "sites.csv": "id,latitude,longitude\nwest,48.1,11.5\nmid,48.1,11.502\neast,48.1,11.504\nvan,48.1,11.5001\n",

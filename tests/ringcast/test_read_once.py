@@ -6,12 +6,12 @@ import warnings
 import pytest
 
 import ringcast
-from backend.inputs import inputs
-from backend.inputs.inputs import Input, load_network
 from engine.mobility.formats import registry
 from engine.scenario import read_file
 from ringcast._inputs import Inputs
 from ringcast._labels import Labels
+from ringcast.inputs import inputs
+from ringcast.inputs.inputs import Input, load_network
 
 LINKS = "source,target,colour\na,b,red\nb,c,red\n"
 

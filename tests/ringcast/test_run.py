@@ -34,7 +34,7 @@ COLUMNS = "publication channel publisher subscriber published_s delivered_s dela
 
 def command(*words, document):
     """Run the `ringcast` command with the document on standard input, and return its output."""
-    words = [sys.executable, "-m", "backend.cli", *words]
+    words = [sys.executable, "-m", "ringcast", *words]
     return subprocess.run(
         words, input=json.dumps(document), capture_output=True, text=True, check=True
     ).stdout
@@ -245,7 +245,7 @@ def test_check_passes_a_correct_protocol_and_finds_a_violated_delivery_guarantee
     failed = ringcast.check("sf", promises="link-fails", cases=20)
     words = ["check", "sf", "--promise", "link-fails", "--cases", "20", "--out", str(tmp_path)]
     done = subprocess.run(
-        [sys.executable, "-m", "backend.cli", *words], capture_output=True, text=True, check=False
+        [sys.executable, "-m", "ringcast", *words], capture_output=True, text=True, check=False
     )
     assert not failed
     assert f"{failed.summary}\nlink      {failed.link}\n" in done.stdout

@@ -6,7 +6,6 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.headless.switching import EVENTS_PER_SLICE
 from engine.core.trace import SEND
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
@@ -14,6 +13,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast import _series as series_module
 from ringcast._recording import Recording, interval_starts
+from ringcast.headless.switching import EVENTS_PER_SLICE
 from tests.engine.run.measure.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
 from tests.engine.run.records.test_untraced import BATCHES, simulate
 from tests.engine.run.simulation.test_energy import size

@@ -75,7 +75,7 @@ def command(out: Folder) -> list[str]:
 
 def ringcast(*words: str, text: str | None = None, **env: str) -> subprocess.CompletedProcess[str]:
     """Run the `ringcast` command with these arguments, `text` on standard input, and more environment variables."""
-    command = [sys.executable, "-m", "backend.cli", *words]
+    command = [sys.executable, "-m", "ringcast", *words]
     return subprocess.run(
         command, check=False, input=text, capture_output=True, text=True, env=os.environ | env, timeout=600
     )

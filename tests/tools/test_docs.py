@@ -10,10 +10,9 @@ from pathlib import Path
 import pytest
 from fastapi.testclient import TestClient
 
-from backend import cli, lessons
+from backend import lessons
 from backend.http.app import create_app, state_of
 from backend.lessons.subjects import SUBJECTS, subject_of
-from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, pages, project, promises
 from docs_site.__main__ import build
@@ -23,6 +22,8 @@ from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario import share_link
+from ringcast import cli
+from ringcast.research.figures import FIGURES
 from tools import docs, parts
 from tools.console import ROOT
 

@@ -48,7 +48,7 @@ sys.exit(commands.main(sys.argv[1:]))
 """
 REAL_SERVER = """
 import sys
-from backend.cli import main
+from ringcast.cli import main
 from backend.http.precompile import Precompiler
 
 Precompiler.__init__.__defaults__ = [sys.executable, "compiler.py"], 0.0
@@ -56,7 +56,7 @@ main(["serve", "--port", "0"])
 """
 ENDLESS_COMPILER = """
 import pathlib, time
-from backend.cli import compile, main
+from ringcast.cli import compile, main
 
 compile.protocols = lambda: (pathlib.Path("compiling").touch(), time.sleep(9999))
 main(["compile"])

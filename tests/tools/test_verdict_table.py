@@ -9,7 +9,7 @@ import pytest
 from docs_site import psvr_summary, verdicts
 from docs_site.markup import plain
 from engine.registry import protocol
-from tests.backend.research.published_figures import rows_of
+from tests.ringcast.research.published_figures import rows_of
 from tools.console import ROOT
 
 FOLDER = ROOT / "docs" / "figures"

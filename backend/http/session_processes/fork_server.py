@@ -13,7 +13,7 @@ from typing import Any
 from backend.system.lifeline import end_with_parent
 
 PRELOADED = "backend.http.preload"
-COMMAND = "backend.cli"
+COMMAND = "ringcast.cli"
 """Each new process runs the script `ringcast` again, which imports this."""
 
 

@@ -1,6 +1,6 @@
 """Estimates whether the compiled engine finishes a run sooner, from the run's length and the cache state of the code.
 
-The engine has no clock, so it compares estimated numbers of events. `backend.headless.switching` measures the time, and
+The engine has no clock, so it compares estimated numbers of events. `ringcast.headless.switching` measures the time, and
 corrects the choice during a run and in a loop of runs.
 """
 

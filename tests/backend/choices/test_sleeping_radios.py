@@ -7,7 +7,6 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.choices.remedies import changed
-from backend.cli import main
 from backend.live.playback.fast_start_up import Hurry, hurrying_speed
 from backend.live.timeline.session_start import usual_speed
 from engine.core.warning_kinds import texts
@@ -16,6 +15,7 @@ from engine.run.batch import results
 from engine.run.run import Run
 from engine.scenario.automatic.traffic import start_up_s
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.backend.choices.pickers import EXAMPLES, PLAIN, RADIOS, SETTINGS, pickers
 from tests.engine.support import long_unless, play
 

@@ -7,7 +7,6 @@ import pytest
 import ringcast
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
-from backend.cli import main
 from backend.settings import Settings
 from engine.core.warning_kinds import texts
 from engine.networks.network import depths
@@ -15,6 +14,7 @@ from engine.run.batch import results
 from engine.run.run import Run
 from engine.scenario.proposal import proposed_workload
 from engine.scenario.scenario import canonical, load_scenario
+from ringcast.cli import main
 from tests.engine.support import play
 
 GEOMETRIC = {"kind": "geometric", "n": 40, "mean_degree": 8}

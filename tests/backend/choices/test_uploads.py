@@ -9,11 +9,11 @@ import pytest
 from backend.catalogue.file_formats import RefusedFile
 from backend.catalogue.form_words import in_form_words
 from backend.choices.proposal import propose
-from backend.inputs.inputs import without_offer
 from backend.settings import Settings
 from engine.networks.formats import range_offer
 from engine.networks.formats.notes import FORMS, NoteKind, kind_of
 from engine.scenario.read_file import open_file
+from ringcast.inputs.inputs import without_offer
 from tests.backend.choices.uploads import uploaded
 
 # These are all values of Config.DeviceConfig.Role. The firmware's FloodingRouter says which roles never withdraw a

@@ -7,7 +7,6 @@ from typing import Any
 import pytest
 
 from backend import examples
-from backend.research.equal_terms import NO_FALLBACK, SAME_TREE, VARIANTS
 from engine.registry import protocols
 from engine.run import views
 from engine.run.batch import varied
@@ -15,6 +14,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
+from ringcast.research.equal_terms import NO_FALLBACK, SAME_TREE, VARIANTS
 
 
 def played(name: str, until: float | None = None, protocol: str = "", **params: Any) -> Run:

@@ -7,10 +7,10 @@ from unittest.mock import Mock
 
 import pytest
 
-from backend.cli import parser
 from backend.http import addresses
 from backend.http.addresses import lan_host
 from backend.server.server import listening, where
+from ringcast.cli import parser
 from tests.backend.support import serving, settings_for
 
 V4, V6 = socket.AF_INET, socket.AF_INET6

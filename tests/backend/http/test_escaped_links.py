@@ -9,10 +9,10 @@ from urllib.parse import quote, urljoin, urlsplit
 
 import pytest
 
-from backend.cli import main
 from engine import ENGINE_VERSION
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.backend.support import scenario
 
 ROOT_PATH = "/teaching/ringcast"

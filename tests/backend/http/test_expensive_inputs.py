@@ -25,7 +25,7 @@ PATIENCE_S = 120.0
 PUBLISH = {"t": 40, "do": "publish", "node": "0", "channel": "c"}
 SERVE = f"""
 import resource, sys
-from backend.cli import main
+from ringcast.cli import main
 from backend.jobs import worker_process
 
 resource.setrlimit(resource.RLIMIT_DATA, (1_500_000_000,) * 2)

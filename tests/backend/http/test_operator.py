@@ -18,7 +18,7 @@ from tests.backend.support import Serving, Viewer, kind, scenario
 
 pytestmark = pytest.mark.hosts("local", "processes")
 
-RINGCAST = [sys.executable, "-m", "backend.cli"]
+RINGCAST = [sys.executable, "-m", "ringcast"]
 
 
 def ringcast(*arguments: str) -> subprocess.CompletedProcess[str]:

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 
 from backend import lessons
-from backend.cli import main
 from backend.system import memory
 from engine import ENGINE_VERSION
 from engine.documents import limits
 from engine.networks.source import Source
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.backend.http.test_http import refused
 from tests.backend.http.test_inside import client
 from tests.backend.support import Serving, scenario

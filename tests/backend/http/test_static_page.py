@@ -11,13 +11,13 @@ from typing import Any
 
 import pytest
 
-from backend.cli import main
 from backend.http import static_page
 from backend.http.static_page import DOCUMENT, publish
 from backend.live.timeline.snapshot_cache import Prepared
 from engine import ENGINE_VERSION
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.backend.support import Serving, scenario
 
 

@@ -6,10 +6,10 @@ import sys
 import httpx2
 import pytest
 
-from backend.cli import parser
 from backend.jobs.scheduler import Scheduler
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
+from ringcast.cli import parser
 from tests.backend.jobs.test_sweeps import go, scripted, sweep, until  # noqa: F401
 from tests.backend.support import settings_for
 

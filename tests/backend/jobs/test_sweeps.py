@@ -378,7 +378,7 @@ def test_a_restarted_server_resumes_its_running_and_queued_sweeps(tmp_path: Path
 def test_the_batch_process_exits_when_its_server_is_killed(tmp_path: Path) -> None:
     """Only the end of its standard input tells the batch process to stop."""
     code = f"import backend.jobs.worker_process as w, sys; w.command_of = lambda: [sys.executable, {str(SCRIPT)!r}]; "
-    code += "from backend.cli import main; sys.exit(main(['serve', '--port', '0']))"
+    code += "from ringcast.cli import main; sys.exit(main(['serve', '--port', '0']))"
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
     made = subprocess.Popen([sys.executable, "-c", code], env=env, stdout=subprocess.PIPE, text=True)
     assert made.stdout is not None

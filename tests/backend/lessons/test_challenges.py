@@ -5,7 +5,6 @@ from dataclasses import replace
 import pytest
 
 from backend import lessons
-from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.earlier import LESSON_FORMATS
 from backend.lessons.format_rules import FormatRules
@@ -14,6 +13,7 @@ from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 
 NAMES = [lesson.name for lesson in lessons.titles()]
 

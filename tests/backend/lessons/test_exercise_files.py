@@ -9,9 +9,9 @@ from hashlib import sha256
 import pytest
 
 from backend import lessons
-from backend.cli import main
 from backend.lessons.exercise_file import ExerciseFile, read_lesson, without_solution
 from engine.core.errors import ScenarioError
+from ringcast.cli import main
 from tests.backend.lessons.test_exercises import DECLARED
 
 TEXT = (DECLARED / "01-write-flooding.md").read_text("utf-8")
@@ -19,7 +19,7 @@ START, SOLUTION = (code.text for code in ExerciseFile("x.md", TEXT).code.values(
 
 
 def ringcast(folder, *words):
-    command = [sys.executable, "-m", "backend.cli", *words]
+    command = [sys.executable, "-m", "ringcast", *words]
     return subprocess.run(command, capture_output=True, encoding="utf-8", check=False, cwd=folder)
 
 

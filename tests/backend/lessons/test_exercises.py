@@ -9,7 +9,6 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from backend import lessons
-from backend.cli.checking_process import chosen
 from backend.lessons.exercise_file import ExerciseFile
 from engine import registry
 from engine.check.long_routes import long_routes
@@ -19,6 +18,7 @@ from engine.check.stated_limits import Limits
 from engine.core.promises import Promise
 from engine.plugins import load
 from ringcast import declare
+from ringcast.cli.checking_process import chosen
 from tests.engine.run.intervals.test_intervals import READY_S, amber, random_network, scenario_of, watched
 from tests.engine.support import long_unless, publish
 

@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 
 from backend import lessons
-from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.measures import measure
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 
 # Flooding on a line of five: every node sends once. Node 1 has the news after one send, node 4 after four.
 HEAD = """\

@@ -3,9 +3,9 @@
 import pytest
 
 from backend import lessons
-from backend.cli import main
 from backend.lessons import play
 from engine.core.errors import ScenarioError
+from ringcast.cli import main
 from tests.backend.lessons.test_exercise_files import TEXT as EXERCISE
 
 LESSON = """Format: 2

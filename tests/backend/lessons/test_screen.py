@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
+from ringcast.cli import main
 
 IDS = ["a", "b", "r1-4", "r2-4", "Town hall", "x=1", "a-b", "b-a", "O'Neil"]
 LINKS = [["a", "b"], ["r1-4", "r2-4"], ["Town hall", "x=1"], ["a-b", "a"], ["a", "b-a"], ["b", "O'Neil"]]

@@ -2,10 +2,10 @@
 
 import pytest
 
-from backend.cli import main
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
+from ringcast.cli import main
 
 LESSON = """# Grüße
 

@@ -5,12 +5,12 @@ import asyncio
 import pytest
 
 import ringcast
-from backend.cli import main
 from backend.real import testbed
 from backend.real.link import FORGET_S
 from engine.core.errors import ScenarioError
 from engine.plugins.found import VARIABLE
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from tests.backend.real.test_classes import mesh_of, object_of, until
 from tests.engine.support import document_of
 

@@ -16,7 +16,6 @@ import pytest
 from websockets.sync.client import connect
 
 import ringcast
-from backend.cli import main
 from backend.live.wire.connection import VERSION
 from backend.real import testbed
 from backend.real.udp import loopback_address
@@ -26,8 +25,9 @@ from engine.registry import BUILT_IN
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 
-RINGCAST = [sys.executable, "-m", "backend.cli"]
+RINGCAST = [sys.executable, "-m", "ringcast"]
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "encoding": "utf-8"}
 # At the deadline, the test's processes are killed and the test fails, also within `readline` or `until`.
 pytestmark = pytest.mark.timeout(120)

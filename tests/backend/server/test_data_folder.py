@@ -83,7 +83,7 @@ def test_a_folder_of_another_user_is_named_in_a_warning_and_its_data_becomes_pri
 @pytest.mark.slow
 def test_everything_that_a_server_and_its_sessions_create_is_private(tmp_path):
     data = tmp_path / "data"
-    command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
+    command = [sys.executable, "-m", "ringcast", "serve", "--port", "0"]
     env = os.environ | {"RINGCAST_DATA": str(data)}
     with subprocess.Popen(command, env=env, umask=0, stdout=subprocess.PIPE, text=True) as server:
         try:

@@ -16,10 +16,10 @@ from tests.backend.support import wait_for
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="needs SIGIO")]
 
 STUCK = "import pathlib; pathlib.Path('stuck').touch(); sum(range(10**15))"
-CHECK = ["-m", "backend.cli", "check", "--plugin", "stuck.py", "--report", "report.json", "--processes", "1"]
+CHECK = ["-m", "ringcast", "check", "--plugin", "stuck.py", "--report", "report.json", "--processes", "1"]
 WORKER = """
 import time
-from backend.headless.check_pool import _Team
+from ringcast.headless.check_pool import _Team
 team = _Team([])
 worker = team._start_worker()
 worker.stdin.write(b"cbuiltins\\nexec\\n(V" + open("stuck.py", "rb").read() + b"\\ntR.")  # a pickle that runs it
@@ -44,7 +44,7 @@ else:  # in the process of the session
 WITHOUT_HELP = """
 from multiprocessing import Pipe
 from pathlib import Path
-from backend.cli.checking_process import Task, _work, in_this_process
+from ringcast.cli.checking_process import Task, _work, in_this_process
 (answers, sender), (watched, held) = Pipe(False), Pipe(False)
 _work(None, [Path("stuck.py")], Task(), in_this_process, "", sender, watched, 0.01)
 """

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from backend.cli import parser
-from backend.research import bench
 from backend.settings import Settings
 from engine.compiled import location
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_name, local_path
 from engine.sweeps import Folder
+from ringcast.cli import parser
+from ringcast.research import bench
 
 REFUSED = [
     *["s3://b/x", "s3a://b/x", "S3://b/x", "s3:/b/x", "s3:b/x", "s3:\\b\\x", " s3://b/x", "'s3://b/x'"],

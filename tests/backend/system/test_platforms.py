@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from backend.cli import main
 from backend.system import platforms
+from ringcast.cli import main
 from tests import served
 from tests.backend.support import scenario
 
@@ -59,7 +59,7 @@ def test_the_run_and_check_commands_and_memory_measurement_work_on_an_imitated_m
     assert here == there
     assert "passes 2 of 2" in served.run("check", "flooding", "--cases", "2", cwd=tmp_path, env=env)
     code = (
-        "import os; from backend.research.bench.report import *; print(peak_mb(os.getpid()) > 5, machine())"
+        "import os; from ringcast.research.bench.report import *; print(peak_mb(os.getpid()) > 5, machine())"
     )
     assert python(code, env)[1].startswith("True ")
 
@@ -88,8 +88,8 @@ def test_on_windows_the_server_refuses_sweeps_and_explains_that_spark_needs_wsl(
 @pytest.mark.slow
 def test_only_https_needs_cryptography():
     code = WITHOUT.format(names=["cryptography"]) + (
-        "import backend.cli.serve\n"
-        "from backend.cli import main\n"
+        "import ringcast.cli.serve\n"
+        "from ringcast.cli import main\n"
         "sys.exit(main(['serve', '--port', '0', '--https']))"
     )
     status, said = python(code, os.environ | {"RINGCAST_PROCESSES": "0"})

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from backend.cli import main
 from backend.http.routes.workbench import router_for
 from engine.core.errors import ScenarioError
 from engine.registry import register
 from engine.sweeps.document import load_sweep
+from ringcast.cli import main
 from tests.backend.support import scenario
 from tests.engine.plugins.support import SOURCE, written
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from backend import lessons
-from backend.cli import main
+from ringcast.cli import main
 from tests.backend.lessons.test_exercises import (
     LONG_TO_SHRINK,
     NAMES,

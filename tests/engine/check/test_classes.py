@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from backend.headless import check_pool
 from engine.check import exhaustive
 from engine.check.case import Case
 from engine.check.exhaustive.bench import Bench
@@ -20,6 +19,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.headless import check_pool
 from tests.engine.check.classes import (
     BATCHES,
     FLOOD,

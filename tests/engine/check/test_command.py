@@ -6,13 +6,13 @@ import sys
 
 import pytest
 
-from backend.cli import main
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
+from ringcast.cli import main
 from tests.engine.plugins.support import written
 
-MAIN = "import sys; sys.modules['numpy'] = sys.modules['numba'] = None; from backend.cli import main; sys.exit(main())"
+MAIN = "import sys; sys.modules['numpy'] = sys.modules['numba'] = None; from ringcast.cli import main; sys.exit(main())"
 
 
 def check(*words):

@@ -10,8 +10,6 @@ import time
 import psutil
 import pytest
 
-from backend.headless import check_pool
-from backend.headless.check_pool import Pool
 from engine import registry
 from engine.check.jobs import Worker
 from engine.check.report import check, finished
@@ -19,6 +17,8 @@ from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.protocols import psvr
+from ringcast.headless import check_pool
+from ringcast.headless.check_pool import Pool
 from tests.engine.plugins.support import DELIVER, SOURCE
 from tests.served import RINGCAST
 
@@ -92,7 +92,7 @@ def test_checker_uses_no_worker_processes_if_protocol_code_was_monkeypatched(her
 
 IN_A_SCRIPT = """
 import ringcast
-from backend.headless import check_pool
+from ringcast.headless import check_pool
 
 print("the script starts")
 exchange, from_workers = check_pool._Team._exchange, []
@@ -155,7 +155,7 @@ def test_worker_processes_end_when_the_command_is_interrupted_or_killed(name, co
 
 @pytest.mark.slow
 def test_a_timeout_ends_workers_that_are_stuck(tmp_path):
-    stuck = f"sum(range(10**15 * ('backend.cli' not in sys.modules))); {DELIVER}"
+    stuck = f"sum(range(10**15 * ('ringcast.cli' not in sys.modules))); {DELIVER}"
     (tmp_path / "mine.py").write_text(SOURCE.replace(DELIVER, stuck) + "import sys\n", "utf-8")
     words = ["--plugin", tmp_path / "mine.py", "--cases", 10_000, "--timeout", 25, "--report", "-"]
     process, family = started(*words)

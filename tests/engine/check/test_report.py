@@ -4,8 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from backend.cli.check import _print
-from backend.cli.checking_process import _advice
 from backend.demos.counterexamples import stored
 from engine.check import exhaustive
 from engine.check.report import CheckProgress, check, finished
@@ -13,6 +11,8 @@ from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN
+from ringcast.cli.check import _print
+from ringcast.cli.checking_process import _advice
 
 TASK = Task((Promise.QUIET,), cases=0, exhaustive=True, nodes=3)
 NO_FAULTS = "The search of faults at every moment was left out, because none of the promises under test is about a fault."

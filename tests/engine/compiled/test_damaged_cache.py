@@ -128,7 +128,7 @@ def test_a_warning_names_a_file_that_has_replaced_a_cache_folder():
 @pytest.mark.slow
 def test_a_full_disk_is_reported_as_a_cache_warning_and_not_as_a_plugin_error(tmp_path):
     def ringcast(*words, **options):
-        command = [sys.executable, "-B", "-m", "backend.cli", *words]
+        command = [sys.executable, "-B", "-m", "ringcast", *words]
         env = os.environ | {"PYTHONPATH": str(Path(cache.__file__).parents[2])}
         return subprocess.run(
             command, cwd=tmp_path, env=env, capture_output=True, text=True, check=False, **options

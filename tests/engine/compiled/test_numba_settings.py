@@ -32,7 +32,7 @@ print(function.get_overload((numba.int64,))(5), sum(function.stats.cache_hits.va
 """
 WITHOUT_JIT = """
 import json, sys
-from backend.cli import main
+from ringcast.cli import main
 from engine.run.setup import setup
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

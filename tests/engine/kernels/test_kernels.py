@@ -6,12 +6,12 @@ from typing import Any
 import networkx as nx
 import pytest
 
-from backend.research.bench.networkx_analysis import analysis
-from backend.research.bench.proof import PLAYED, PUBLICATIONS, compare
 from engine.core.errors import ScenarioError
 from engine.kernels.studies import COLUMNS, WAYS, gains, messages, workload
 from engine.networks.network import Network, central_node
 from engine.networks.random_networks import Gnp
+from ringcast.research.bench.networkx_analysis import analysis
+from ringcast.research.bench.proof import PLAYED, PUBLICATIONS, compare
 
 pytestmark = pytest.mark.slow
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 import ringcast
-from backend.cli import main
+from ringcast.cli import main
 from ringcast.declare import Count
 
 GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")

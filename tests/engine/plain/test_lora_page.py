@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import ringcast
-from backend.cli import main
+from ringcast.cli import main
 
 ROOT = Path(__file__).parents[3]
 PAGE = (ROOT / "docs" / "lora.md").read_text("utf-8")

@@ -30,5 +30,5 @@ def written(folder, right="", wrong="", name="mine.py"):
 
 def ringcast(folder, *words, **options):
     """Run the `ringcast` command with these arguments in `folder`, and return the completed process."""
-    command = [sys.executable, "-m", "backend.cli", *map(str, words)]
+    command = [sys.executable, "-m", "ringcast", *map(str, words)]
     return subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", check=False, **options)

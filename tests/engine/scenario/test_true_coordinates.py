@@ -8,7 +8,6 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.registry import write_network
@@ -23,6 +22,7 @@ from engine.sweeps.document import load_sweep
 from engine.sweeps.public import public_sweep
 from ringcast._graphs import as_topology, ignored_link_properties
 from ringcast._labels import Labels
+from ringcast.cli import main
 
 UTM = {"a": (465210.1, 5247130.0), "b": (465330.0, 5247190.7), "c": (465400.0, 5247020.0)}
 RELATIVE = [(0.1, 110), (120, 170.7), (190, 0)]

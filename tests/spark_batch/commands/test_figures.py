@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from backend.cli import main
-from backend.research.figures import psvr_7, psvr_9, psvr_10
-from backend.research.figures.parallel import map_calls, on_spark, play_runs
 from engine.kernels.studies import gains
+from ringcast.cli import main
+from ringcast.research.figures import psvr_7, psvr_9, psvr_10
+from ringcast.research.figures.parallel import map_calls, on_spark, play_runs
 from tests.spark_batch.support import BASE
 
 
@@ -29,7 +29,7 @@ def test_figure_files_are_byte_identical_with_and_without_spark(
         return nullcontext()
 
     with on_spark("local[2]"):  # once: the command's own is one more Spark that starts
-        monkeypatch.setattr("backend.research.figures.parallel.on_spark", already)
+        monkeypatch.setattr("ringcast.research.figures.parallel.on_spark", already)
         for name in ("psvr-7", "psvr-9", "psvr-10"):
             assert main(["figure", name, "--out", str(tmp_path / "spark"), "--master", "local[2]"]) == 0
         runs = [{"seed": seed, "radio.loss": loss} for seed in (1, 2) for loss in (0.0, 2.0)]

@@ -24,7 +24,7 @@ from backend.system import awake
 from tests.backend.decode import Frame
 from tests.backend.support import Viewer, kind, scenario
 
-SERVE = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
+SERVE = [sys.executable, "-m", "ringcast", "serve", "--port", "0"]
 TINY_DISK = ["unshare", "-rm", "sh", "-c", 'mount -t tmpfs -o size=4m none "$0" && exec "$@"']
 
 

@@ -281,7 +281,7 @@ def process(tmp_path: Path) -> Iterator[Callable[..., tuple[subprocess.Popen[str
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data"), "RINGCAST_STOP_S": "1e6"}
 
     def start() -> tuple[subprocess.Popen[str], int]:
-        command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
+        command = [sys.executable, "-m", "ringcast", "serve", "--port", "0"]
         made = subprocess.Popen(command, env=env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         started.append(made)
         assert made.stdout is not None

@@ -23,7 +23,7 @@ PATIENCE_S = 120
 WITH_WRONG_CLOCK = """import runpy, sys, time
 shift_s, seconds, nanoseconds = int(sys.argv.pop(1)), time.time, time.time_ns
 time.time, time.time_ns = lambda: seconds() + shift_s, lambda: nanoseconds() + shift_s * 10**9
-runpy.run_module("backend.cli", run_name="__main__")"""
+runpy.run_module("ringcast", run_name="__main__")"""
 
 
 def mosquitto():

@@ -7,7 +7,6 @@ from types import SimpleNamespace
 import pytest
 
 import ringcast
-from backend.cli import main
 from backend.real.delivery import inbox
 from backend.real.mqtt import claim as mqtt_claim
 from backend.real.mqtt import from_broker, retained_copies, to_broker
@@ -15,6 +14,7 @@ from backend.real.mqtt.bridge import Bridge
 from backend.real.mqtt.client import Limits
 from backend.real.mqtt.packets import Delivery, Publication, packed_properties, read_publish
 from backend.real.mqtt.session_memory import Memory
+from ringcast.cli import main
 from tests.backend.real.mqtt.brokers import properties
 
 

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from backend.inputs.inputs import Input, load_network
 from engine.core.errors import ScenarioError
 from engine.networks.formats.registry import write_network
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
+from ringcast.inputs.inputs import Input, load_network
 
 POINTS = {"a": (-412.5, 88), "b": (35, -301.5)}
 

@@ -7,8 +7,6 @@ import networkx as nx
 import pytest
 
 from backend.catalogue.file_formats import preview
-from backend.cli import main
-from backend.inputs.inputs import Input, load_network
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.networks.clients import attach
@@ -20,6 +18,8 @@ from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 from ringcast._graphs import as_topology, ignored_link_properties
 from ringcast._labels import Labels
+from ringcast.cli import main
+from ringcast.inputs.inputs import Input, load_network
 
 MASTS = "id,x,y,TX_dBm,gain_dbi,antenna_height_m,Role\nhill,0,0,27 dBm,6,30,Router\ndesk,900,0,,0,n/a,\n"
 

@@ -5,13 +5,13 @@ import json
 import pytest
 
 import ringcast
-from backend.cli import main
 from engine.core.promises import Assumption
 from engine.core.trace import RECV
 from engine.core.warning_kinds import texts
 from engine.radios.ideal import ORDERS
 from engine.run.measure.outlook import LOST, damage, outlook
 from engine.run.report import run_report
+from ringcast.cli import main
 from tests.engine.support import document_of, play, publish, subscribe
 
 NEEDS_ORDER = "needs links that keep the order of messages"

@@ -8,9 +8,9 @@ import re
 
 import pytest
 
-from backend.cli import main
 from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.report import run_report
+from ringcast.cli import main
 from tests.engine.support import document_of, play
 
 KILOMETRES = {"near": 1, "home": 0, "west": -1, "unheard": 0.5, "far": 2}

@@ -6,7 +6,6 @@ from dataclasses import replace
 import pytest
 
 import ringcast
-from backend.cli import main
 from backend.http.share_links import make_link, moment_link
 from engine import ENGINE_VERSION
 from engine.check.case import Case
@@ -23,6 +22,7 @@ from engine.scenario.earlier.files import scenario_in
 from engine.scenario.earlier.stored_runs import as_simulated_by, document_of_row
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import Variant, as_document, in_full, load_scenario
+from ringcast.cli import main
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 

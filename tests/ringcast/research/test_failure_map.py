@@ -1,0 +1,52 @@
+"""Tests that the experiment on PSVR's losses simulates the same failures as the sweep of the documented map."""
+
+import csv
+
+import pytest
+
+from backend.settings import ROOT
+from engine.run.batch import play_one
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import load_sweep
+from ringcast.research import failure_map as failures
+from ringcast.research.equal_terms import NO_FALLBACK, SAME_TREE
+
+
+@pytest.mark.slow
+def test_the_sweep_fails_every_node_and_the_experiment_finds_the_loss_of_its_run():
+    sweep, network = load_sweep(failures.document(), checked=True), load_scenario(failures.BASE).network()
+    assert [x.get("node") for x in sweep.plain["axes"][1]["values"]] == [None, *network.ids]
+    assert sweep.labels["events.0"][1:] == tuple(network.names)
+
+    row = play_one(sweep.base, sweep.run(sweep.repetitions), "compiled", judged=False)
+    outcome = next(failures.outcomes({}, row["seed"]))
+    assert 0 < outcome.loss == pytest.approx(1 - row["delivered"] / (row["expected"] + row["cut_off"]))
+    assert outcome.renumbered > 0
+    assert next(failures.losses({"name": "psvr"}, row["seed"])) == outcome.loss
+
+
+def stored_counts():
+    rows = csv.DictReader(failures.DATA.read_text("utf-8").splitlines())
+    return {row["series"]: int(row["mean"]) for row in rows if row["metric"] == "notable_failures"}
+
+
+def test_the_manual_quotes_the_stored_count_of_every_variant():
+    manual, counts = (ROOT / "docs" / "comparison.md").read_text("utf-8"), stored_counts()
+    phrases = {
+        "PSVR": "{} of the 210 [single failures]",
+        "PSVR, faster renewals": "With faster renewals, {} failures do",
+        SAME_TREE: "and {} if PSVR [also has PSVR 2's tree]",
+        NO_FALLBACK: "{} for PSVR 2 without its fallback flooding",
+        "PSVR 2": "fallback flooding and {} with it",
+        "Single tree": "{} for the single tree",
+        "Single tree, same tree": "({} on PSVR 2's tree)",
+    }
+    assert phrases.keys() == counts.keys() == failures.VARIANTS.keys()
+    for label, words in phrases.items():
+        assert words.format(counts[label]) in manual
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("label", failures.VARIANTS)
+def test_the_stored_counts_can_be_reproduced(label):
+    assert failures.counted(label)[0].mean == stored_counts()[label]
