@@ -5,7 +5,7 @@ from collections.abc import Iterable
 
 from docs_site.field_table import Links, Model, default, fields, meaning
 from docs_site.markup import blocks, plain, sentence, table
-from engine.run.measure.figure_types import Figures, HealingFigures, OwnMetricFigure
+from engine.run.measure.live_metric_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.metrics import METRICS, Metric
 from engine.sweeps.axes import Steps, Zip
 from engine.sweeps.document import SweepDocument

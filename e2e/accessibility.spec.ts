@@ -101,7 +101,7 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
     await openTimeline(page)
     await page.getByRole('list', { name: 'Branches' }).getByRole('button').click()
   },
-  'a question to the hall': async (page) => {
+  'a question to the class': async (page) => {
     await page.keyboard.press('a')
     await page.getByRole('button', { name: 'A choice' }).click()
   },

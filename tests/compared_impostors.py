@@ -8,8 +8,8 @@ import sys
 from typing import Any
 
 from engine.registry import register
-from engine.run.measure.figure_types import Figures
-from engine.run.measure.figures import compared_figures
+from engine.run.measure.live_metric_types import Figures
+from engine.run.measure.live_metrics import compared_metrics
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast import Protocol, Publication
@@ -67,7 +67,7 @@ def main() -> None:
         for name, runs in pairs.items():
             for run in runs:
                 run.advance(t)
-            found[name].append(compared_figures(runs))
+            found[name].append(compared_metrics(runs))
     json.dump(found, sys.stdout)
 
 

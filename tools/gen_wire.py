@@ -36,7 +36,7 @@ from engine.documents import secret_fields
 from engine.networks.builtin import CatalogueEntry
 from engine.radios.registry import Models
 from engine.run.code import types as code_types
-from engine.run.measure import figure_types
+from engine.run.measure import live_metric_types
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario import field_titles as field_titles_module
@@ -66,7 +66,7 @@ def models() -> list[type]:
             check_bodies,
             why_types,
             code_types,
-            figure_types,
+            live_metric_types,
             schemas,
             goal,
             answer,

@@ -94,11 +94,11 @@ def create_app(
         app.router.routes.extend(router.api.routes)
     forward = None
     if settings.processes:
-        from backend.http.session_processes.process_host import Players  # not importable in a browser
+        from backend.http.session_processes.process_host import ProcessHost  # not importable in a browser
 
-        state.session_host = players = Players(settings, store, app, host)
-        state.work = state.jobs.work = players.workers
-        forward = players.forward
+        state.session_host = process_host = ProcessHost(settings, store, app, host)
+        state.work = state.jobs.work = process_host.workers
+        forward = process_host.forward
     # A request passes the guard, then (in the main server only) the repair of escaped links, the cookies and the
     # dispatcher, and then reaches its route.
     dispatched: ASGIApp = app

@@ -46,13 +46,13 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
     """
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the fork server ignores it
-    if sys.platform == "linux":  # elsewhere the server measures: see `PlayerProcess._watch`
+    if sys.platform == "linux":  # elsewhere the server measures: see `SessionProcess._watch`
         limit = int(settings.session_mb * 1e6)
         resource.setrlimit(resource.RLIMIT_DATA, (limit, limit))
     # A thread pool logs the death of a worker instead of raising an error, so a log filter is used to notice it.
     logging.getLogger("concurrent.futures").addFilter(_on_lost_thread)
     threading.excepthook = _on_lost_thread
-    asyncio.run(Player(settings, host, server).work(sock))
+    asyncio.run(SessionProgram(settings, host, server).work(sock))
 
 
 def _on_lost_thread(report: object) -> NoReturn:
@@ -83,7 +83,7 @@ def _on_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
     loop.default_exception_handler(context)
 
 
-class Player:
+class SessionProgram:
     """The main object of a session process. It passes messages between the pipe and the application."""
 
     def __init__(self, settings: Settings, host: str, server: str) -> None:

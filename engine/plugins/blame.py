@@ -14,9 +14,9 @@ from engine.plain.own_modules import PRIVATE
 from engine.plugins import class_words, places
 from engine.plugins.class_source import place_of_timer
 from engine.plugins.editor_advice import for_editor
+from engine.plugins.error_explanations import about_net, explain_error
 from engine.plugins.node_names import acting_node
 from engine.plugins.parts import own_functions
-from engine.plugins.plain_words import about_net, in_plain_words
 
 REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (SyntaxError, "Correct the syntax of this line, or of the one before"),
@@ -175,7 +175,7 @@ def _explained(
         explanation = class_words.in_class_words(error, at, spec.objects if spec else None)
         remedy = explanation.remedy or remedy or class_words.usual_remedy(error) or default_remedy
     else:
-        explanation = in_plain_words(error, at, spec)
+        explanation = explain_error(error, at, spec)
         remedy = remedy or explanation.remedy or default_remedy
     if spec is not None and spec.origin is not None and spec.origin.in_editor:
         remedy = for_editor(remedy)

@@ -17,11 +17,11 @@ from engine.plain.protocol import GIVEN, Protocol, Recipients, Timer
 from engine.plain.readings import READINGS, DeviceMethod
 from engine.plain.values import NodeId, Publication
 from engine.plugins.class_source import assigned_attributes
-from engine.plugins.plain_words import (
+from engine.plugins.error_explanations import (
     WRONG_CALL,
     Words,
+    explain_error,
     failed_expression,
-    in_plain_words,
     public,
     value_again,
     words_for,
@@ -100,7 +100,7 @@ def in_class_words(error: BaseException, at: TracebackType | None, objects: Node
     """
     try:
         if isinstance(error, SyntaxError | ImportError | ZeroDivisionError):
-            return in_plain_words(error, at)
+            return explain_error(error, at)
         if isinstance(error, ProtocolBug):
             return _without_sender(error, objects)
         return _of_timer(error) if at is None else _at_run_time(error, at, objects)
@@ -179,7 +179,7 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
                 f"there is no entry {text}", "Test first with `if key in …`, or use get(key) or discard(key)"
             )
         case IndexError() if isinstance(expression, ast.Subscript):
-            return in_plain_words(error, at)
+            return explain_error(error, at)
         case RuntimeError() if "during iteration" in text:
             return Words(
                 "this loop changes what it iterates over", "Iterate over a copy: `for key in list(…)`"

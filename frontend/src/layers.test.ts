@@ -11,7 +11,19 @@ const ORDER = [
   ['state'],
   ['ui', 'air', 'repair'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
-  ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'preview', 'why', 'inspector'],
+  [
+    'sandbox',
+    'code',
+    'lessons',
+    'learn',
+    'classroom',
+    'story',
+    'guide',
+    'cards',
+    'preview',
+    'why',
+    'inspector',
+  ],
   ['move', 'routes', 'stage', 'palette', 'shell'],
 ].flat()
 

@@ -15,8 +15,8 @@ COMMANDS = {
     "serve": Command("serve_options", "start the web server; Ctrl-C stops it"),
     "list": Command("operator", "list the sessions and sweeps of the running server"),
     "end": Command("operator", "end any user's session or sweep on the running server"),
-    "run": Command("play", "simulate a scenario or an example, and print a summary or the report"),
-    "link": Command("play", "simulate a scenario or an example, and print its share link (the part after #)"),
+    "run": Command("run", "simulate a scenario or an example, and print a summary or the report"),
+    "link": Command("run", "simulate a scenario or an example, and print its share link (the part after #)"),
     "check": Command(
         "check",
         "test a protocol's promises (its delivery guarantees), and shrink a failure to a minimal network; "

@@ -24,7 +24,7 @@ import httpx2
 
 from tests.backend.support import Viewer, kind, scenario
 
-PARTS = ("server", "players", "batch process", "Java")
+PARTS = ("server", "session processes", "batch process", "Java")
 PATIENCE_S = 120.0
 SWEEP: dict[str, Any] = {
     "version": 1,
@@ -97,7 +97,7 @@ class Victim:
         """Return the process ids of one of the server's `PARTS`."""
         if part == "server":
             return [self.process.pid]
-        if part == "players":
+        if part == "session processes":
             makers = [pid for pid in children(self.process.pid) if "forkserver" in command_line(pid)]
             return [pid for maker in makers for pid in children(maker)]
         batch = [pid for pid in children(self.process.pid) if "spark_batch" in command_line(pid)]

@@ -11,7 +11,7 @@ from backend.live.streaming import warning_cache
 from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.batch import results as row_of
 from engine.run.measure import warning_list
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
 from ringcast.cli import main
@@ -273,7 +273,7 @@ def test_a_class_gets_no_warning_if_the_radio_has_what_it_uses(protocol, radio):
 @pytest.mark.parametrize("after_s", [1, 2, 3, 9])
 def test_a_recovery_time_of_zero_has_a_warning_until_the_fault_shows(after_s):
     run = play(CASES[Kind.HEALING_NOT_FINAL] | {"duration_s": 8 + after_s})
-    row, healing = row_of(run), figures(run)["healings"][-1]
+    row, healing = row_of(run), live_metrics(run)["healings"][-1]
     assert row["healed_s"] in (0.0, None)
     assert (row["healed_s"] == 0.0) == ("is not final" in (row["warnings"] or ""))
     assert (row["healed_s"] is None, healing["final"]) == (after_s >= 3, False)
@@ -282,7 +282,7 @@ def test_a_recovery_time_of_zero_has_a_warning_until_the_fault_shows(after_s):
 def test_a_harmless_fault_gets_a_final_recovery_time_of_zero():
     run = play(line(events=[{"t": 8, "do": "set-loss", "loss": 0.001}], duration_s=13))
     assert (row_of(run)["healed_s"], row_of(run)["warnings"]) == (0.0, None)
-    assert figures(run)["healings"][-1]["final"]
+    assert live_metrics(run)["healings"][-1]["final"]
 
 
 def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final():

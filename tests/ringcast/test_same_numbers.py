@@ -7,7 +7,7 @@ import pytest
 import ringcast
 from engine.run.batch import play_one
 from engine.run.measure.columns import declaration
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of
 from engine.sweeps.rows import Rows
@@ -40,7 +40,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     publisher = next(event["node"] for event in scenario["events"] if event["do"] == "publish")
     scenario["events"].append(subscribe(publisher, t=FAULT_S + 2))
     run, simulated = ringcast.run(scenario, engine="interpreted"), play(scenario)
-    names, report, compared = metrics_of([simulated.protocol]), run.report, figures(simulated)
+    names, report, compared = metrics_of([simulated.protocol]), run.report, live_metrics(simulated)
     row = sweep_row(scenario, names)
 
     def of_row(values):
@@ -101,7 +101,7 @@ def test_the_costs_per_publication_with_and_without_control_messages_have_two_na
     }
     names = ["transmissions_per_publication", "all_messages_per_publication"]
     run = play(scenario)
-    row, compared, hellos = sweep_row(scenario, names), figures(run), run.counts["HELLO"]
+    row, compared, hellos = sweep_row(scenario, names), live_metrics(run), run.counts["HELLO"]
     assert [row[name] for name in names] == [4, 4 + hellos / 2]
     assert compared["metrics"]["transmissions_per_publication"] == 4
     with pytest.raises(ringcast.ScenarioError) as error:

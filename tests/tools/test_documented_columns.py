@@ -11,7 +11,7 @@ import pytest
 import ringcast
 from docs_site.pages import expanded
 from engine.registry import PROTOCOLS
-from engine.run.measure import figure_types
+from engine.run.measure import live_metric_types
 from engine.run.measure.metrics import METRICS
 from engine.run.measure.tables import TABLES
 from engine.sweeps.columns import axis_columns
@@ -60,4 +60,4 @@ def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():
 @pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])
 def test_the_manual_names_every_field_of_the_metrics_of_a_session(name):
     section = expanded("api.md").split("### Metrics of a session")[1].split("\n#")[0]
-    assert missing(getattr(figure_types, name).__annotations__, section) == []
+    assert missing(getattr(live_metric_types, name).__annotations__, section) == []

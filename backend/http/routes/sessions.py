@@ -33,9 +33,8 @@ from backend.live.tracks.track import Track
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.measure.books import books_of
-from engine.run.measure.figure_types import ComparisonFigures, Figures, MetricMoment
-from engine.run.measure.figures import compared_figures
-from engine.run.measure.figures import figures as run_figures
+from engine.run.measure.live_metric_types import ComparisonFigures, Figures, MetricMoment
+from engine.run.measure.live_metrics import compared_metrics, live_metrics
 from engine.run.measure.report_types import Report
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
@@ -197,7 +196,7 @@ async def report_warnings(server: Server, id: Id) -> list[WarningDetail]:
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def figures(server: Server, id: Id) -> Figures:
     """The metrics of the run up to the moment shown, for comparison with another run."""
-    return await server.sessions.on(id, lambda session: run_figures(session.run))
+    return await server.sessions.on(id, lambda session: live_metrics(session.run))
 
 
 @router.get("/{id}/comparison", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
@@ -206,7 +205,7 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
 
     def count(tracks: list[Track]) -> dict[str, Figures]:
         """Return the metrics of each track by its id."""
-        metrics_by_run = compared_figures([track.run for track in tracks])
+        metrics_by_run = compared_metrics([track.run for track in tracks])
         return {track.id: metrics for track, metrics in zip(tracks, metrics_by_run, strict=True)}
 
     return {"runs": await server.sessions.on_all(id, count)}

@@ -26,19 +26,19 @@ def start() -> None:
         forkserver.ensure_running()
 
 
-def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
+def start_session_process(*arguments: Any, lifeline: Any = None) -> BaseProcess:
     """Start a session process that calls `session_program.main` with the arguments. See also `backend.system.lifeline`."""
     start()
     if sys.platform == "linux":
         context = multiprocessing.get_context("forkserver")
     else:
         context = multiprocessing.get_context("spawn")
-    process = context.Process(target=_play, args=(lifeline, *arguments), name="player", daemon=True)
+    process = context.Process(target=_run_session, args=(lifeline, *arguments), name="session", daemon=True)
     process.start()
     return process
 
 
-def _play(lifeline: Any, *arguments: Any) -> None:
+def _run_session(lifeline: Any, *arguments: Any) -> None:
     """Run in the new session process: tie its life to the server's, ignore Ctrl-C, and call `session_program.main`."""
     if lifeline is not None:
         end_with_parent(lifeline)

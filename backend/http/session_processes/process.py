@@ -19,7 +19,7 @@ from starlette.types import Receive, Scope, Send
 
 from backend.http.asking import forwarded_headers
 from backend.http.departure import disconnection
-from backend.http.session_processes.fork_server import start_player
+from backend.http.session_processes.fork_server import start_session_process
 from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live.hosting.session_copies import PATIENCE
 from backend.live.questions.question_queue import busy
@@ -48,7 +48,7 @@ class Ended(Exception):
     """The process was ended, or has died. The message says why."""
 
 
-class PlayerProcess:
+class SessionProcess:
     """The server's handle on one session process. Its `task` is done when the process has ended."""
 
     def __init__(self, settings: Settings, clock: Callable[[], float] = time.monotonic) -> None:
@@ -71,11 +71,11 @@ class PlayerProcess:
         child_lifeline, self._lifeline = multiprocessing.Pipe(duplex=False)
         with child_end, child_lifeline:
             self._process = await asyncio.to_thread(
-                start_player, child_end, self.settings, host, server, lifeline=child_lifeline
+                start_session_process, child_end, self.settings, host, server, lifeline=child_lifeline
             )
         self._pipe = await Pipe.on(server_end)
         self.pid, self._silent_s = self._process.pid, 0.0
-        self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")
+        self.task = asyncio.create_task(self._follow(), name=f"session process {self.pid}")
         self._watcher = asyncio.create_task(self._watch())
 
     @property

@@ -14,7 +14,7 @@ from backend.errors import Problem, Refusal
 from backend.http.departure import while_wanted
 from backend.http.errors import answer
 from backend.http.route_policy import Where
-from backend.http.session_processes.process import Ended, PlayerProcess, say_bye
+from backend.http.session_processes.process import Ended, SessionProcess, say_bye
 from backend.http.session_processes.workers import Workers
 from backend.live.hosting.session_copies import is_copy
 from backend.live.hosting.session_host import SessionHost, unknown
@@ -31,7 +31,7 @@ COPY_TURN_S = 3.0
 """A copy that takes longer to open no longer delays the copies behind it."""
 
 
-class Players(SessionHost[PlayerProcess]):
+class ProcessHost(SessionHost[SessionProcess]):
     """The session host that manages session processes.
 
     `app` answers for the sessions that no process has. `host` is the address at which the server listens.
@@ -47,8 +47,8 @@ class Players(SessionHost[PlayerProcess]):
     ) -> None:
         super().__init__(settings, store, clock)
         self.app, self.host = app, host
-        self._all: set[PlayerProcess] = set()
-        self._free: list[PlayerProcess] = []  # they have no session
+        self._all: set[SessionProcess] = set()
+        self._free: list[SessionProcess] = []  # they have no session
         self._opening_copies = asyncio.Semaphore(cores())
         self.workers = Workers(settings, self._take_process)
         # By session id: the time and the reason of each recent failure of its process.
@@ -57,11 +57,11 @@ class Players(SessionHost[PlayerProcess]):
     def viewers_by_session(self) -> dict[str, int]:
         return {id: process.viewers for id, process in self.live.items()}
 
-    def left_at(self, live: PlayerProcess) -> float | None:
+    def left_at(self, live: SessionProcess) -> float | None:
         """Return when the process last had a viewer or a request, or None while it has an open WebSocket."""
         return None if live.sockets else live.left_at
 
-    async def wake(self, id: str) -> PlayerProcess:
+    async def wake(self, id: str) -> SessionProcess:
         """Assign a process to a stored session. Raises Refusal if it is unknown or keeps failing, or if no slot is free."""
         if not await asyncio.to_thread(self.store.has_session, id):
             raise unknown(id)
@@ -73,18 +73,18 @@ class Players(SessionHost[PlayerProcess]):
         async with self._slot(is_copy(id), returning=True) as process:
             return self._admit(id, process)
 
-    def _admit(self, id: str, process: PlayerProcess) -> PlayerProcess:
+    def _admit(self, id: str, process: SessionProcess) -> SessionProcess:
         """Register the process as the host of this session, and restart its idle timer."""
         self.hold(id, process)
         process.left_at = self.clock()
         return process
 
-    async def park_live(self, id: str, live: PlayerProcess) -> None:
+    async def park_live(self, id: str, live: SessionProcess) -> None:
         """Have the process save its session to disk and exit. If the write fails, keep the process running."""
         if not await live.park():
             self._admit(id, live)
 
-    async def end_live(self, live: PlayerProcess, reason: str) -> None:
+    async def end_live(self, live: SessionProcess, reason: str) -> None:
         """Kill the session's process without saving, tell its viewers the reason, and wait until it has exited."""
         live.end(reason, Close.ENDED)
         await asyncio.wait([live.task])
@@ -111,20 +111,20 @@ class Players(SessionHost[PlayerProcess]):
         super().start(prune)
         self._next = asyncio.create_task(self._start())  # always one more, started before it is needed
 
-    async def _start(self) -> PlayerProcess:
+    async def _start(self) -> SessionProcess:
         """Start and return a session process that has no session yet.
 
         Only the first process caches the default example. This host, not the process, decides when to unload a session.
         """
         caches_example = self.settings.compile_ahead and not self._all
         setting_overrides = {"processes": False, "compile_ahead": caches_example, "park_s": float("inf")}
-        process = PlayerProcess(self.settings.model_copy(update=setting_overrides), self.clock)
+        process = SessionProcess(self.settings.model_copy(update=setting_overrides), self.clock)
         await process.start(self.host, self.store.server)
         self._all.add(process)
         process.task.add_done_callback(lambda _: self._forget(process))
         return process
 
-    async def _take_process(self) -> PlayerProcess:
+    async def _take_process(self) -> SessionProcess:
         """Return a process without a session: a free process, or else the spare process, which is then replaced."""
         self.check_open()
         # A process that is missing from `_all` has exited while it was waiting, and cannot be used.
@@ -136,7 +136,7 @@ class Players(SessionHost[PlayerProcess]):
         return process if process in self._all else await self._start()
 
     @asynccontextmanager
-    async def _slot(self, copy: bool, *, returning: bool = False) -> AsyncIterator[PlayerProcess]:
+    async def _slot(self, copy: bool, *, returning: bool = False) -> AsyncIterator[SessionProcess]:
         """Reserve a session slot, and yield a process for it. Raises Refusal.
 
         A copy leaves the spare process to other sessions. Only a few copies open at a time, so that another session never
@@ -156,10 +156,10 @@ class Players(SessionHost[PlayerProcess]):
                 process.lower_priority()
                 yield process
 
-    def _forget(self, process: PlayerProcess) -> None:
+    def _forget(self, process: SessionProcess) -> None:
         """Remove a process that has ended from the tables, and count its failure, if any, against its session."""
         self._all.discard(process)
-        for id in [id for id, player in self.live.items() if player is process]:
+        for id in [id for id, its in self.live.items() if its is process]:
             del self.live[id]
             if process.fault:
                 self._faults.setdefault(id, []).append((self.clock(), process.fault))
@@ -197,7 +197,7 @@ class Players(SessionHost[PlayerProcess]):
             response = answer(503, problem, 1) if id else answer(422, problem)
         await response(scope, receive, send)
 
-    async def _process_for(self, where: Where, id: str) -> PlayerProcess | None:
+    async def _process_for(self, where: Where, id: str) -> SessionProcess | None:
         """Return the process of a session, waking the session if the route requires that.
 
         Return None if the session is unknown. The route then runs here, and reports any error.

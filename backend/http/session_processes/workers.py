@@ -19,7 +19,7 @@ from starlette.responses import Response
 from backend.errors import Refusal
 from backend.http.departure import CLIENT, while_wanted
 from backend.http.session_processes import calls
-from backend.http.session_processes.process import Ended, PlayerProcess
+from backend.http.session_processes.process import Ended, SessionProcess
 from backend.http.turns import RETRY_S, Places
 from backend.live.wire.connection import Close
 from backend.settings import Settings
@@ -38,7 +38,7 @@ GRACE_S = 0.25
 
 
 class _Idle(NamedTuple):
-    process: PlayerProcess
+    process: SessionProcess
     first_mb: float
     since: float
 
@@ -46,7 +46,7 @@ class _Idle(NamedTuple):
 class Workers(Work):
     """The worker processes of a server. `new_process` returns a process that has no session."""
 
-    def __init__(self, settings: Settings, new_process: Callable[[], Awaitable[PlayerProcess]]) -> None:
+    def __init__(self, settings: Settings, new_process: Callable[[], Awaitable[SessionProcess]]) -> None:
         self.settings, self._new_process = settings, new_process
         self._idle: list[_Idle] = []
         self._places = Places(settings.answer_s)
@@ -82,7 +82,7 @@ class Workers(Work):
 
             yield each()
 
-    async def _run(self, work: Callable[[PlayerProcess], Awaitable[T]], most_s: float = inf) -> T:
+    async def _run(self, work: Callable[[SessionProcess], Awaitable[T]], most_s: float = inf) -> T:
         """Return the result of work in a worker, which is ended if the client goes. Raises OverLimit or Refusal."""
 
         async def attempt(places: Places, cpu_s: float, close_code: int) -> T:
@@ -97,7 +97,7 @@ class Workers(Work):
         return await attempt(self._places, most_s, Close.GOING_AWAY)
 
     @asynccontextmanager
-    async def _worker(self, places: Places) -> AsyncIterator[PlayerProcess]:
+    async def _worker(self, places: Places) -> AsyncIterator[SessionProcess]:
         """Wait for the visitor's turn, and yield a worker. Raises Refusal, or OverLimit if the worker is ended."""
         async with places.place():
             process, first_mb = await self._take()
@@ -114,7 +114,7 @@ class Workers(Work):
                 else:
                     self._idle.append(_Idle(process, first_mb, process.clock()))
 
-    async def _take(self) -> tuple[PlayerProcess, float]:
+    async def _take(self) -> tuple[SessionProcess, float]:
         """Return the worker that was used last, or a new worker, and the megabytes with which it began."""
         while self._idle:
             process, first_mb, _ = self._idle.pop()
@@ -130,12 +130,12 @@ class Workers(Work):
             _dismiss(self._idle.pop(0).process)
 
 
-def _calling(function: Callable[..., Any], *arguments: Any) -> Callable[[PlayerProcess], Awaitable[bytes]]:
+def _calling(function: Callable[..., Any], *arguments: Any) -> Callable[[SessionProcess], Awaitable[bytes]]:
     """Return the work that calls a function in a process, and gives its pickled outcome."""
     return lambda process: process.call(pickle.dumps((function, arguments)))
 
 
-def _dismiss(process: PlayerProcess) -> None:
+def _dismiss(process: SessionProcess) -> None:
     process.end("the worker is no longer needed", Close.ENDED)
 
 

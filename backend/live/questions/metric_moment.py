@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.run.interactive.moments import moment_of
 from engine.run.measure.books import books_of
 from engine.run.measure.columns import alternatives
-from engine.run.measure.figure_types import MetricMoment
+from engine.run.measure.live_metric_types import MetricMoment
 from engine.run.measure.metrics import Results
 from engine.run.measure.percentiles import check_percentile
 from engine.sweeps.metrics import measured, metrics_of

@@ -25,9 +25,9 @@ from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.run.why.answer import why
+from engine.run.why.json_data import as_json_data, origin_as_json_data
 from engine.run.why.layer_messages import layer_messages
 from engine.run.why.origin import entries, facts, origin
-from engine.run.why.plain import as_plain, origin_as_plain
 from engine.run.why.told import AROUND_S
 from engine.run.why.types import LayerMessages, Origin, Why
 from engine.scenario.scenario import Scenario
@@ -110,7 +110,9 @@ class Question:
 
     def answer(self) -> Why:
         """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
-        return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files, self.subscriber))
+        return as_json_data(
+            why(self.past.start, self.copy, self.now, self.waiting, self.files, self.subscriber)
+        )
 
 
 def shown_files(track: Track) -> Files:
@@ -144,7 +146,7 @@ def who_set(
     else:
         layer_name, key = shown
         read = facts(_layer(run, layer_name))
-    return lambda: origin_as_plain(origin(past.start, read, ids.index(node), key, value_t), ids, names)
+    return lambda: origin_as_json_data(origin(past.start, read, ids.index(node), key, value_t), ids, names)
 
 
 def what_was_said(track: Track, layer: str, t: float) -> Callable[[], LayerMessages]:

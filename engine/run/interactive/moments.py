@@ -15,7 +15,7 @@ from typing import TypeAlias
 from engine.documents.wording import plural
 from engine.run.measure.columns import declaration
 from engine.run.measure.delivery_states import DeliveryState
-from engine.run.measure.figure_types import MetricMoment
+from engine.run.measure.live_metric_types import MetricMoment
 from engine.run.measure.metrics import Results
 from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.healing import affected

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from engine.core.declare import NONE
 from engine.run.measure.delivery_states import pending
-from engine.run.measure.figure_types import SettledDeliveries
+from engine.run.measure.live_metric_types import SettledDeliveries
 from engine.run.measure.metrics import LATE_S
 from engine.run.measure.reach import Reach, Standing, connected_share, recovery_standings, standings
 from engine.run.records.deliveries import made_between, received_since, tally

@@ -16,7 +16,7 @@ from engine.core.warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
 from engine.core.warning_text import titled
 from engine.documents.written import written
 from engine.radios.radio import Radio
-from engine.run.measure.figure_types import TrafficGap
+from engine.run.measure.live_metric_types import TrafficGap
 from engine.run.records.deliveries import Publication
 from engine.run.state import RunState
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from engine.core.declare import NONE, Layer
+from engine.run.why.json_data import hop_as_json_data
 from engine.run.why.origin import Start
-from engine.run.why.plain import hop_as_plain
 from engine.run.why.story import read
 from engine.run.why.types import LayerMessages
 
@@ -26,6 +26,7 @@ def layer_messages(start: Start, layer: Layer, t: float, until: float) -> LayerM
         "t": t,
         "until": until if cut_at is None else cut_at,
         "hops": [
-            hop_as_plain(hop, run.simulation, t, None if hop.parent == NONE else hop.parent) for hop in hops
+            hop_as_json_data(hop, run.simulation, t, None if hop.parent == NONE else hop.parent)
+            for hop in hops
         ],
     }

@@ -260,7 +260,7 @@
         {/if}
         <div class="middle">
           {#if run.welcomed && run.state?.hunt}
-            <Lazy part={() => import('../hall/HuntBar.svelte')} />
+            <Lazy part={() => import('../classroom/HuntBar.svelte')} />
           {/if}
           <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
         </div>
@@ -280,7 +280,7 @@
     <Lazy part={() => import('./PresentBar.svelte')} />
   {/if}
   {#if ui.asking}
-    <Lazy part={() => import('../hall/AskForm.svelte')} />
+    <Lazy part={() => import('../classroom/AskForm.svelte')} />
   {/if}
   {#if ui.palette}
     <Lazy part={() => import('../palette/Palette.svelte')} />

@@ -1,8 +1,8 @@
 <!-- Shows a lesson, an exercise, the presenter's step or a poll beside the run, or above it on a projector. -->
 <script lang="ts">
-  import { fitColumn } from '../hall/fitColumn'
-  import Followed from '../hall/Followed.svelte'
-  import Poll from '../hall/Poll.svelte'
+  import { fitColumn } from '../classroom/fitColumn'
+  import Followed from '../classroom/Followed.svelte'
+  import Poll from '../classroom/Poll.svelte'
   import Lessons from '../lessons/Lessons.svelte'
   import { phone } from '../lessons/parts.svelte.js'
   import type { Predicted } from '../lessons/Step.svelte'

@@ -1,6 +1,6 @@
 <!-- Shows the controls of Present. Back and Next step through a lesson and a poll, and otherwise through the run. -->
 <script lang="ts">
-  import { pollAction } from '../hall/poll'
+  import { pollAction } from '../classroom/poll'
   import { current } from '../lessons/lesson.svelte.js'
   import { showsRun } from '../palette/timeCommands'
   import { viewCommands } from '../palette/viewCommands'

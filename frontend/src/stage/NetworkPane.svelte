@@ -223,7 +223,7 @@
     <Lazy part={() => import('../guide/MarkedLink.svelte')} quiet find={(node) => view!.screenOf(node)} />
   {/if}
   {#if view && session.poll?.result && session.poll.asked.about !== 'option'}
-    <Lazy part={() => import('../hall/HeatMap.svelte')} quiet find={(node) => view!.screenOf(node)} />
+    <Lazy part={() => import('../classroom/HeatMap.svelte')} quiet find={(node) => view!.screenOf(node)} />
   {/if}
 </PaneFrame>
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from backend.http.session_program import ON_THE_WAY, Player
+from backend.http.session_program import ON_THE_WAY, SessionProgram
 from tests.backend.support import settings_for
 
 
@@ -13,20 +13,20 @@ from tests.backend.support import settings_for
 def test_a_sender_waits_after_many_bytes_and_not_after_many_messages(tmp_path, monkeypatch, gives_up):
     monkeypatch.setattr("backend.http.session_program.create_app", lambda *_, **__: None)
     monkeypatch.setattr("backend.http.session_program.state_of", lambda _: SimpleNamespace(sessions=None))
-    monkeypatch.setattr(Player, "_report", lambda _: None)
+    monkeypatch.setattr(SessionProgram, "_report", lambda _: None)
 
     async def work():
-        player = Player(settings_for(tmp_path), "127.0.0.1", "server")
-        player._pipe = SimpleNamespace(send=lambda *_: None)
-        assert [player._reply(1, "message", "x" * 100, 0, {}) for _ in range(200)] == [None] * 200
-        waiting = player._reply(1, "message", b"x" * ON_THE_WAY, 0, {})
+        program = SessionProgram(settings_for(tmp_path), "127.0.0.1", "server")
+        program._pipe = SimpleNamespace(send=lambda *_: None)
+        assert [program._reply(1, "message", "x" * 100, 0, {}) for _ in range(200)] == [None] * 200
+        waiting = program._reply(1, "message", b"x" * ON_THE_WAY, 0, {})
         for _ in range(200):
-            player._handle("sent", [1, 100])
+            program._handle("sent", [1, 100])
         assert not waiting.done()
         if gives_up:
             waiting.cancel()
-        player._handle("sent", [1, ON_THE_WAY])
+        program._handle("sent", [1, ON_THE_WAY])
         assert waiting.done()
-        assert player._reply(1, "message", "x", 0, {}) is None
+        assert program._reply(1, "message", "x", 0, {}) is None
 
     asyncio.run(work())

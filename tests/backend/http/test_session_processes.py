@@ -11,7 +11,7 @@ from typing import Any
 import psutil
 import pytest
 
-from backend.http.session_processes.process_host import Players
+from backend.http.session_processes.process_host import ProcessHost
 from backend.live.wire.connection import Close
 from backend.storage.store import Store
 from tests.backend.decode import Frame
@@ -28,8 +28,8 @@ def _pid(server: Serving, session: dict[str, Any]) -> int:
 @pytest.fixture
 def now(monkeypatch):
     """Provide the server's clock as a list with one time in it, which only the test advances."""
-    now, make = [time.monotonic()], Players.__init__
-    monkeypatch.setattr(Players, "__init__", lambda *arguments: make(*arguments, clock=lambda: now[0]))
+    now, make = [time.monotonic()], ProcessHost.__init__
+    monkeypatch.setattr(ProcessHost, "__init__", lambda *arguments: make(*arguments, clock=lambda: now[0]))
     return now
 
 

@@ -8,7 +8,7 @@ import psutil
 import pytest
 
 from backend.http.session_processes import process as module
-from backend.http.session_processes.process import Ended, PlayerProcess
+from backend.http.session_processes.process import Ended, SessionProcess
 from backend.settings import Settings
 
 
@@ -43,7 +43,7 @@ def test_a_copy_that_waits_for_the_processor_gets_more_time(is_copy, cpu_share, 
     faked = SimpleNamespace(Process=lambda pid: psutil.Process(pid) if pid else measured, Error=psutil.Error)
     monkeypatch.setattr(module, "psutil", faked)
     monkeypatch.setattr(module, "lower_priority", lambda _: None)
-    process = PlayerProcess(Settings(step_s=20), lambda: now[0])
+    process = SessionProcess(Settings(step_s=20), lambda: now[0])
     process.pid, process._silent_s, process._started, process.end = None, 0.0, True, end
     process._pipe = SimpleNamespace(send=lambda _: None)
     if is_copy:

@@ -13,7 +13,7 @@ import pytest
 
 from backend.http.app import ROUTERS
 from backend.http.route_policy import Where
-from backend.http.session_processes.process import PlayerProcess
+from backend.http.session_processes.process import SessionProcess
 from backend.live.questions import verdicts
 from backend.live.questions.question_queue import QuestionQueue, busy
 from backend.live.questions.why import Question
@@ -202,8 +202,8 @@ def too_long(server):
 @pytest.mark.hosts("processes")
 def test_a_session_process_learns_who_is_the_owner_and_who_has_gone(server, monkeypatch):
     session, url, process = too_long(server)
-    statuses, take = [], PlayerProcess._take
-    monkeypatch.setattr(PlayerProcess, "_take", lambda *reply: (statuses.append(reply[4]), take(*reply)))
+    statuses, take = [], SessionProcess._take
+    monkeypatch.setattr(SessionProcess, "_take", lambda *reply: (statuses.append(reply[4]), take(*reply)))
     with abandoned(server, url):
         wait_for(lambda: process._requests, "the question")
         own = f"/api/sessions/{session['id']}/layers/tree/messages?t=0"

@@ -16,7 +16,7 @@ from engine.run.measure.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.run.why.types import Why
 from engine.scenario.scenario import load_scenario
 from tests.engine.deliveries_under_faults import FIRST_S, PUBLISHING, document, moments
@@ -46,7 +46,7 @@ def case(protocol, seed):
     for k, t in enumerate(moments(made)):
         run.advance(t)
         asked = run.publications[-1:] if k % 4 == seed % 4 else []
-        answers = [WHY.validate_python(as_plain(why(start, p, t, pending(run, p)))) for p in asked]
+        answers = [WHY.validate_python(as_json_data(why(start, p, t, pending(run, p)))) for p in asked]
         lines = [line for line in event_log.of_past(run, [], 0.0) if line.kind == "completion"]
         told.append(
             {

@@ -18,7 +18,7 @@ from engine.run.measure.link_measurement import is_measuring, measured_at, requi
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 
 LINKS = [list(pair) for pair in ("ab", "bc", "cd", "de", "ea", "be", "df")]
@@ -80,7 +80,7 @@ def answers(run):
     """Return a list with the number and explanation of the first missed publication, or an empty list."""
     missed = [p for p in run.publications if p.missing()][:1]
     return [
-        (p.number, as_plain(why(lambda _: Run(run.scenario, trace="none", judged=False), p, run.now)))
+        (p.number, as_json_data(why(lambda _: Run(run.scenario, trace="none", judged=False), p, run.now)))
         for p in missed
     ]
 

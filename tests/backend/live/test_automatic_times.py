@@ -5,7 +5,7 @@ import pytest
 from backend.live.hosting.session_builder import stored_scenario
 from backend.live.timeline import stored_branches
 from backend.live.timeline.branches import Branch, Branches
-from engine.run.measure.figures import compared_figures
+from engine.run.measure.live_metrics import compared_metrics
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.timeline.test_past import ask, play_to, shown
@@ -103,7 +103,7 @@ def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
     runs = [Run(scenario), Run(scenario.of(scenario.compare[0]))]
     for run in runs:
         run.advance(START_S + 5)
-    early, late = compared_figures(runs)
+    early, late = compared_metrics(runs)
     assert (early["delivered"], late["publications"]) == (1, 0)
     assert early["own_start_s"] == START_S < late["own_start_s"]
     assert not late["standing"]["is_starred"]
@@ -114,7 +114,7 @@ def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
 
 def test_runs_with_a_written_start_are_paired():
     scenario = load_scenario(PAIR | {"workload": TRAFFIC | {"start_s": 100}, "compare": [LATER]})
-    first, _ = compared_figures([Run(scenario), Run(scenario.of(scenario.compare[0]))])
+    first, _ = compared_metrics([Run(scenario), Run(scenario.of(scenario.compare[0]))])
     assert "own_start_s" not in first
     assert not {"bytes", "duplicates"} & first.get("incomparable", {}).keys()
 

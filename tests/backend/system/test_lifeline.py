@@ -28,11 +28,11 @@ time.sleep(600)
 """
 SESSION = """
 import asyncio
-from backend.http.session_processes.process import PlayerProcess
+from backend.http.session_processes.process import SessionProcess
 from backend.settings import Settings
 
 async def serve():
-    await PlayerProcess(Settings()).start("localhost", "server")
+    await SessionProcess(Settings()).start("localhost", "server")
     await asyncio.sleep(600)
 
 if __name__ == "__main__":

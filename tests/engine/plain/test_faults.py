@@ -3,7 +3,7 @@
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.metrics import Results
 from engine.run.run import Run
 from engine.run.worst_start import worst
@@ -93,4 +93,4 @@ def test_a_corrupted_protocol_class_has_no_recovery_time_though_its_lower_layer_
     run = finished(WITH, corrupt("*"))
     assert Results(run).healed_s is None
     assert Results(run).stabilised_s["neighbourhood"] is not None
-    assert [healing["healed"] for healing in figures(run)["healings"]] == [None, None]
+    assert [healing["healed"] for healing in live_metrics(run)["healings"]] == [None, None]

@@ -10,7 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.plain.held import count_values
 from engine.registry import register
 from engine.run.batch import play_one
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -51,10 +51,10 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
     report = run_report(run)
     # On a line of three, each of three publications is received four times, and is new twice.
     assert report["counters"] == {"redundant": 3 * 2}
-    assert figures(run)["own_metrics"] == {"count.redundant": {"title": "", "unit": "", "value": 6}}
+    assert live_metrics(run)["own_metrics"] == {"count.redundant": {"title": "", "unit": "", "value": 6}}
     assert TypeAdapter(Report).validate_json(json.dumps(report))["counters"] == {"redundant": 6}
     other = finished(on_a_line(protocol={"name": "flooding"}))
-    assert {"counters", "means", "own_metrics"}.isdisjoint(run_report(other) | figures(other))
+    assert {"counters", "means", "own_metrics"}.isdisjoint(run_report(other) | live_metrics(other))
 
 
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
@@ -94,7 +94,7 @@ def test_each_retry_of_a_unicast_adds_to_the_bytes_sent():
 def test_the_subscription_overhead_metric_is_none_for_a_class_with_control_messages():
     row = row_of(Direct, n=2, publications=1)
     assert (row["upkeep.subscriptions"], row["upkeep.structure"]) == (None, 1 / (2 * 5))
-    shown = figures(finished(document(Direct, n=2, publications=1)))
+    shown = live_metrics(finished(document(Direct, n=2, publications=1)))
     assert (shown["upkeep_per_s"], shown["subscription_upkeep_per_s"]) == (1 / 5, None)
     assert shown["messages_per_subscription"] is None
 

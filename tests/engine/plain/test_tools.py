@@ -21,8 +21,8 @@ from engine.run.code.files import Files
 from engine.run.code.search import Position, Search, Target
 from engine.run.run import Run
 from engine.run.why.answer import why
+from engine.run.why.json_data import as_json_data
 from engine.run.why.origin import facts, in_words, origin
-from engine.run.why.plain import as_plain
 from tests.engine.run.code.test_code import next_call, played, traced, values
 
 pytestmark = pytest.mark.usefixtures("own_registry")
@@ -222,7 +222,7 @@ def test_the_trace_lists_the_arguments_of_a_message_by_name():
 def test_the_delivery_explanation_shows_the_route_of_each_publication_in_a_shared_message(number):
     def answer(document):
         run = played(document, 99)
-        return as_plain(why(from_start(run), run.publications[number - 1], run.now))
+        return as_json_data(why(from_start(run), run.publications[number - 1], run.now))
 
     loaded()
     found = answer(LINE)

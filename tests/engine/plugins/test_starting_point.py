@@ -14,7 +14,7 @@ from engine.plugins.starting_point import copy_of
 from engine.registry import BUILT_IN, add, describe, register
 from engine.run.run import Run
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import written
 
@@ -30,7 +30,7 @@ def played(document, name):
 
 def explained(run):
     """Return the answer of Why? for the last publication, without the folder and the prefix of the protocol's file."""
-    answer = as_plain(why(lambda t: Run(run.scenario), run.publications[-1], run.now))
+    answer = as_json_data(why(lambda t: Run(run.scenario), run.publications[-1], run.now))
     return re.sub(r"engine/protocols/|my-", "", str(answer)).replace("-", "_")
 
 

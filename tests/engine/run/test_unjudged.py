@@ -3,7 +3,7 @@
 import pytest
 
 from engine.run.batch import results
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.report import run_report
 from tests.engine.support import play, publish, subscribe
 
@@ -25,4 +25,4 @@ def test_a_run_without_judges_reports_no_stabilisation_times(protocol, judged):
     assert sum(sum(fault["messages"].values()) for fault in faults) == sum(run.counts.values())
     assert report["legitimacy"] == report["parts"][0]["wrong_nodes"] == {}
     assert results(run)["healed_s"] is None
-    assert [healing["healed"] for healing in figures(run)["healings"]] == [None]
+    assert [healing["healed"] for healing in live_metrics(run)["healings"]] == [None]

@@ -10,7 +10,7 @@ import pytest
 from backend.jobs import folders, results
 from backend.jobs.earlier import stored_rows
 from engine.run.measure.columns import declaration
-from engine.run.measure.figures import compared_figures
+from engine.run.measure.live_metrics import compared_metrics
 from engine.run.measure.metrics import METRICS
 from engine.run.run import Run
 from engine.scenario.scenario import dump, load_scenario
@@ -152,7 +152,7 @@ def test_delays_do_not_rank_radios_if_only_some_clients_are_reached_without_dela
     assert unranked(ZONES | {"radio": LORA}, axis("topology.clients", 0, 2), metrics=metrics) == {}
     assert unranked(ZONES, axis("protocol.name", "hash", "brokers"), metrics=metrics) == {}
     runs = [Run(load_scenario(ZONES | {"radio": radio}), engine="interpreted") for radio in ({}, AWAKE)]
-    assert {"last_delivery_s", "delay_s.p95"} <= compared_figures(runs)[0]["incomparable"].keys()
+    assert {"last_delivery_s", "delay_s.p95"} <= compared_metrics(runs)[0]["incomparable"].keys()
 
 
 def test_runs_with_signals_are_ranked():
@@ -175,7 +175,7 @@ def test_a_power_from_the_file_counts_unless_the_radio_replaces_it():
 
 def test_compared_runs_see_the_powers_of_single_nodes():
     runs = [Run(load_scenario(BASE | {"radio": x}), engine="interpreted") for x in (LORA, own_power("1"))]
-    assert compared_figures(runs)[0]["incomparable"]["total_energy_j"]["instead"] == "air_time_s"
+    assert compared_metrics(runs)[0]["incomparable"]["total_energy_j"]["instead"] == "air_time_s"
 
 
 def test_the_air_time_compares_always_on_radios_that_no_energy_compares():
@@ -202,13 +202,13 @@ def test_compared_runs_show_the_total_energy_first_and_follow_the_same_rule():
     runs = [Run(load_scenario(BASE | {"radio": radio}), engine="interpreted") for radio in (AWAKE, ASLEEP)]
     for run in runs:
         run.advance(2)
-    awake, asleep = compared_figures(runs)
+    awake, asleep = compared_metrics(runs)
     assert list(awake["metrics"])[-2:] == ["total_energy_j", "energy_j"]
     # Three radios draw between 17.4 and 18.8 mA at 3.3 V for 2 s.
     assert 3 * 2 * 3.3 * 0.0174 < awake["metrics"]["total_energy_j"] < 3 * 2 * 3.3 * 0.0188
     assert awake["incomparable"] == asleep["incomparable"]
     assert awake["incomparable"]["energy_j"]["instead"] == "total_energy_j"
-    assert "incomparable" not in compared_figures(runs[:1])[0]
+    assert "incomparable" not in compared_metrics(runs[:1])[0]
 
 
 @pytest.mark.slow

@@ -502,7 +502,7 @@ def test_an_internal_error_exits_with_code_1(
     def broken(self: Any) -> Any:
         raise RuntimeError("made to fail")
 
-    monkeypatch.setattr("ringcast.cli.play.run_report", broken)
+    monkeypatch.setattr("ringcast.cli.run.run_report", broken)
     code, out, err = call("run", document)
     assert (code, out) == (1, "")
     assert "made to fail" in err
@@ -515,7 +515,7 @@ def test_an_interrupted_run_leaves_no_partial_report_file(
     def stopped(self: Any) -> Any:
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("ringcast.cli.play.run_report", stopped)
+    monkeypatch.setattr("ringcast.cli.run.run_report", stopped)
     report = tmp_path / "report.json"
     code, _, err = call("run", document, "--report", str(report))
     assert (code, err) == (130, "stopped\n")

@@ -4,7 +4,7 @@ import pytest
 
 from backend.catalogue.run_problems import details
 from backend.live.streaming.radio_meter import RadioMeter
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.warning_list import current_warnings
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -30,7 +30,7 @@ def flooding(times, warmup_s=0, **radio):
 def test_the_meter_and_the_comparison_equal_the_report_after_the_warmup():
     run = play(flooding([150, 160, 170, 250], warmup_s=200, battery_mah=2500))
     report, found = run_report(run), RadioMeter(run)._message("radio_on_share")
-    budget, metrics = report["radio_budget"], figures(run)["metrics"]
+    budget, metrics = report["radio_budget"], live_metrics(run)["metrics"]
     assert found.values == pytest.approx(budget["nodes"]["radio_on_share"])
     assert found.total.model_dump() == pytest.approx(report["radio_use"]["total"])
     assert 590 < found.total.sleeping_s < 600  # six nodes for 100 s
@@ -41,7 +41,7 @@ def test_the_meter_and_the_comparison_equal_the_report_after_the_warmup():
 
 
 def test_a_comparison_without_batteries_has_the_time_with_the_radio_on():
-    metrics = figures(play(flooding([])))["metrics"]
+    metrics = live_metrics(play(flooding([])))["metrics"]
     assert "least_battery_days" not in metrics
     assert metrics["most_radio_on_share"] >= metrics["mean_radio_on_share"] > 0.00084 / 0.125
 
@@ -54,7 +54,12 @@ def test_a_lasting_overload_is_announced_under_one_key_but_a_busy_second_is_not(
         assert bool(meter._budget().of_load(run.network.names)) == (t > 200)
         said += details(meter.lasting_warnings(current_warnings(run, "", meter.limited_budget(), [])), None)
         found = meter._message(None)
-        assert found.sleep.is_overloaded == bool(found.warnings) == ("is_overloaded" in figures(run)) == warns
+        assert (
+            found.sleep.is_overloaded
+            == bool(found.warnings)
+            == ("is_overloaded" in live_metrics(run))
+            == warns
+        )
     first, second = said
     assert first.key == second.key
     assert first.text != second.text
@@ -76,16 +81,16 @@ def test_measured_time_without_the_workload_is_reported(times, until_s, gap):
     run = Run(load_scenario(flooding([], warmup_s=100) | {"workload": {"start_s": 100} | times}))
     run.advance(until_s)
     found = RadioMeter(run)._message(None)
-    assert figures(run).get("traffic_gap") == gap
+    assert live_metrics(run).get("traffic_gap") == gap
     assert found.sleep.has_traffic_gap == bool(found.warnings) == bool(gap)
     assert [text for text in run_report(run)["warnings"] if "idle time" in text] == found.warnings
 
 
 def test_a_comparison_names_a_deciding_node_that_is_off():
     document = flooding(range(101, 140, 4), warmup_s=100, battery_mah=2500)
-    assert "off_node" not in figures(play(document))
+    assert "off_node" not in live_metrics(play(document))
     document["events"].append({"t": 140, "do": "fail-node", "node": "a"})
-    assert figures(play(document))["off_node"] == "a"
+    assert live_metrics(play(document))["off_node"] == "a"
 
 
 def test_a_session_judges_a_duty_cycle_after_the_warmup_like_its_report():

@@ -24,7 +24,7 @@ from engine.run.code.types import StepTrace
 from engine.run.code.variables import NodeState
 from engine.run.run import Run
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, written
 
@@ -163,7 +163,7 @@ def test_the_step_trace_of_psvr_shows_the_routing_of_figure_5_in_the_paper():
     ]
 
     run.advance(30.0)
-    hops = as_plain(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
+    hops = as_json_data(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
     assert len(hops) == 3
     for place in (publish["outputs"][0]["place"], *(hop["rule"] for hop in hops)):
         assert (place["file"], place["function"]) == (PSVR, "handle_pub")
@@ -172,7 +172,7 @@ def test_the_step_trace_of_psvr_shows_the_routing_of_figure_5_in_the_paper():
 
 def test_each_hop_of_an_explained_delivery_names_the_source_line_that_sent_it():
     run = played(LINE, 11.0)
-    hops = as_plain(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
+    hops = as_json_data(why(lambda _: Run(run.scenario), run.publications[0], run.now))["hops"]
     assert [(hop["rule"]["function"], line_at(FLOODING, hop["rule"]["line"])) for hop in hops] == [
         ("on_publish", "net.broadcast(v, Pub(m.channel, m.publication, 1))"),
         *[("on_pub", "net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))")] * 3,
@@ -393,7 +393,7 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
     run.advance(45.0)
     assert run.digest == played(document, 45.0).digest
     for publication in run.publications:
-        for hop in as_plain(
+        for hop in as_json_data(
             why(lambda _: Run(run.scenario, judged=False, saved=saved), publication, run.now)
         )["hops"]:
             if hop["rule"] is None:

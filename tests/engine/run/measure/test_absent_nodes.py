@@ -5,7 +5,7 @@ import pytest
 import ringcast
 from engine.run.batch import results
 from engine.run.interactive.moments import moment_of
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.metrics import Results
 from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.report import run_report
@@ -134,7 +134,7 @@ def test_a_subscriber_that_is_gone_before_the_warm_up_ends_has_no_share_of_the_m
     row = results(run, ["transmissions_per_subscription"])
     # One subscription lasts for half a minute.
     assert row["transmissions_per_subscription"] == 2 * row["sent.SUB"] > 0
-    assert figures(run)["messages_per_subscription"] == 2 * row["sent.SUB"]
+    assert live_metrics(run)["messages_per_subscription"] == 2 * row["sent.SUB"]
 
 
 def test_subscriptions_pause_while_their_node_is_off():

@@ -11,7 +11,7 @@ import pytest
 import ringcast
 from engine.registry import protocols, register
 from engine.run.batch import play_one
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -94,7 +94,9 @@ def costs(document, engine="interpreted"):
     runs, found = (first, first.copy(), Run.resume(first.snapshot())), []
     for run in runs:
         run.advance(6)
-        found.append((run_report(run)["radio_use"], Results(run).transmissions, figures(run)["upkeep_per_s"]))
+        found.append(
+            (run_report(run)["radio_use"], Results(run).transmissions, live_metrics(run)["upkeep_per_s"])
+        )
     assert found[0] == found[1] == found[2]
     row = play_one(document, {}, engine)
     assert all(row[name] > 0 for name in METRICS)
@@ -106,7 +108,7 @@ def test_empty_batches_count_as_control_overhead_in_a_count_by_hand():
     row = play_one(document, {})
     # In each of three seconds, both nodes broadcast and answer. An empty list is one field, and a publication three more.
     assert [row[name] for name in METRICS] == [2 * (17 + 2 * 4 + 20), 12 * (17 + 2), 12 / (2 * 3)]
-    assert figures(play(document))["upkeep_per_s"] == 12 / 3
+    assert live_metrics(play(document))["upkeep_per_s"] == 12 / 3
 
 
 def test_the_overhead_for_subscriptions_is_unknown_if_a_class_sends_empty_frames():

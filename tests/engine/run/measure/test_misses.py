@@ -8,7 +8,7 @@ import networkx as nx
 import pytest
 
 from engine.core.trace import DELIVER, DROP, RECV, SEND
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.misses import misses_of, recent_misses, subscription_misses_of
 from engine.run.report import run_report
 from tests.engine.support import document_of, long_unless, play, publish, scenario, subscribe
@@ -70,7 +70,7 @@ def test_the_count_equals_the_model_at_every_moment_and_in_the_comparison_and_th
         run, shown = play(document, 0), []
         for now in sorted({*(max(t, FAULT_S) + 0.1505 for t, _ in published), END_S}):
             run.advance(now)
-            healing = figures(run)["healings"][-1]
+            healing = live_metrics(run)["healings"][-1]
             healed_s = FAULT_S + healing["seconds"] if healing["healed"] else inf
             shown.append((now, healed_s, misses_of(run), healing["missed"]))
         trace = run.drain()

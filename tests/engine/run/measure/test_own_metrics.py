@@ -13,7 +13,7 @@ from engine.core.own_metrics import totals_between, unknown_metrics
 from engine.core.trace import RECV
 from engine.registry import describe, register
 from engine.run.environment.inputs import knows_places
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -79,7 +79,7 @@ def test_custom_metrics_in_reports_comparisons_and_sweeps_match_the_trace_despit
     expected, report = from_trace(run), run_report(run)
     schema = TypeAdapter(Report)
     assert from_report(report) == from_report(schema.dump_python(schema.validate_python(report))) == expected
-    assert {name: x["value"] for name, x in figures(run)["own_metrics"].items()} == expected
+    assert {name: x["value"] for name, x in live_metrics(run)["own_metrics"].items()} == expected
     row = Player(load_sweep({"version": 1, "base": given, "method": "interpreted"})).row(0)
     assert {name: row[name] for name in expected} == expected
 
@@ -126,7 +126,7 @@ def test_the_web_ui_gets_the_titles_and_units_of_custom_metrics(document, source
         "title": "place of a receiver",
         "unit": "lines",
     }
-    assert figures(run)["own_metrics"]["mean.place"]["unit"] == "lines"
+    assert live_metrics(run)["own_metrics"]["mean.place"]["unit"] == "lines"
 
 
 @pytest.mark.slow

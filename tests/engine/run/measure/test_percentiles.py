@@ -5,7 +5,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.run.batch import run_batch
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.percentiles import percentile
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -57,7 +57,7 @@ def test_reports_and_comparisons_give_percentiles_of_the_deliveries_after_the_wa
     expected = {f"p{p}": np.percentile(delays, p) for p in (50, 90, 95, 99)}
     expected |= {"deliveries": len(delays), "mean": np.mean(delays), "max": max(delays)}
     assert report["delay_s"] == pytest.approx(expected, abs=1e-8)
-    assert figures(run)["delay_p95_s"] == pytest.approx(expected["p95"], abs=1e-8)
+    assert live_metrics(run)["delay_p95_s"] == pytest.approx(expected["p95"], abs=1e-8)
 
 
 def test_each_row_of_a_sweep_has_the_percentiles_of_its_own_run():

@@ -7,7 +7,7 @@ import pytest
 from engine.core.trace import DELIVER, SEND
 from engine.registry import protocol, protocols
 from engine.run.batch import columns, results
-from engine.run.measure.figures import compared_figures
+from engine.run.measure.live_metrics import compared_metrics
 from engine.run.measure.metrics import METRICS
 from engine.run.measure.reach import Reach, recovery_standings, standing_for, standings
 from engine.sweeps import load_sweep
@@ -99,7 +99,7 @@ def nine_nodes(range_m, name="single-tree", until=None):
 
 def test_nine_nodes_without_links_win_no_healing_time_in_a_comparison_or_in_a_sweep():
     runs = [nine_nodes(1), nine_nodes(11)]
-    compared = compared_figures(runs)
+    compared = compared_metrics(runs)
     lone, linked = (figures["healings"][0] for figures in compared)
     assert lone["seconds"] < linked["seconds"]
     points, _, warning = swept(runs, "topology.n", [1, 11])
@@ -113,7 +113,7 @@ def test_nine_nodes_without_links_win_no_healing_time_in_a_comparison_or_in_a_sw
 
 def test_nobody_wins_a_healing_time_if_no_rival_has_a_link():
     runs = [nine_nodes(1), nine_nodes(1, "flooding")]
-    assert all(standing_in(figures, "healed_s")["is_starred"] for figures in compared_figures(runs))
+    assert all(standing_in(figures, "healed_s")["is_starred"] for figures in compared_metrics(runs))
     points, _, warning = swept(runs, "protocol.name", ["single-tree", "flooding"])
     assert all(point["healed_s"]["is_starred"] for point in points)
     assert warning.startswith("Single tree (T_S) connects no nodes at the end; Flooding connects")
@@ -126,7 +126,7 @@ def test_nodes_that_are_still_choosing_their_links_get_no_star():
     )
     runs = [play(document, 0.001, engine="interpreted") for _ in range(2)]
     assert results(runs[0])["connected_share"] == 0
-    assert not any(standing_in(figures, "healed_s")["is_starred"] for figures in compared_figures(runs))
+    assert not any(standing_in(figures, "healed_s")["is_starred"] for figures in compared_metrics(runs))
 
 
 CASES = [slow_unless(name == "rb", (name, loss)) for name in protocols() for loss in (0.0, 0.2)]
@@ -137,7 +137,7 @@ def test_swapping_two_rivals_mirrors_their_standings_and_keeps_the_obstacles(cas
     name, loss = case
     names = [name, "single-tree" if name == "flooding" else "flooding"]
     runs = [run_of(each, loss) for each in names]
-    assert compared_figures(runs) == compared_figures(runs[::-1])[::-1]
+    assert compared_metrics(runs) == compared_metrics(runs[::-1])[::-1]
     points, unranked, warning = swept(runs, "protocol.name", names)
     assert swept(runs[::-1], "protocol.name", names[::-1])[:2] == (points[::-1], unranked)
     assert not any(all(point[metric]["is_starred"] for point in points) for metric in NAMES)

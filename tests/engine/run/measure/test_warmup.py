@@ -15,7 +15,7 @@ from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, DROP, REASONS, SEND
 from engine.run.batch import play_one, results, run_batch
 from engine.run.measure.columns import declaration, measure
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.metrics import METRICS, Results
 from engine.run.measure.report_types import Report
 from engine.run.measure.window import Window, read
@@ -143,12 +143,12 @@ def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
 
 
 def test_the_comparison_metrics_leave_out_the_warmup():
-    found, (run, _) = figures(play(WARM)), traced()
+    found, (run, _) = live_metrics(play(WARM)), traced()
     hellos = sum(run.protocol.messages[r[6]].name == "HELLO" for r in records(SEND))
     assert (found["warmup_s"], found["publications"], found["expected"]) == (WARMUP_S, 4, 8)
     assert found["upkeep_per_s"] == pytest.approx(hellos / (END_S - WARMUP_S))
     assert found["bytes"] == sum(size(run, r[6], r[7]) for r in records(SEND))
-    assert found["healings"] == figures(play(PLAIN))["healings"]
+    assert found["healings"] == live_metrics(play(PLAIN))["healings"]
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -188,7 +188,7 @@ def test_a_run_that_stops_during_its_warmup_counts_nothing_and_warns():
         0,
         None,
     )
-    assert figures(run)["upkeep_per_s"] is None
+    assert live_metrics(run)["upkeep_per_s"] is None
     assert "the metrics cover no time" in run_report(run)["warnings"][0]
 
 

@@ -9,7 +9,7 @@ import pytest
 from engine.core.trace import DROP, RECV, SEND
 from engine.registry import BUILT_IN
 from engine.run.batch import results
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.recovery_reading import reading_of
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -194,7 +194,7 @@ def test_a_fault_interrupts_a_recovery_whose_errors_are_still_hidden():
     silent = {"t": 10, "do": "set-timer", "node": "1", "timer": "hello", "in_s": 10}
     run = play(document_of("flooding", LINE, [silent, HARMLESS | {"t": 11}], 40))
     assert kinds_of(results(run)) == {"healing-overlaps"}
-    found = [(x["t"], x["healed"], x["interrupted"]) for x in figures(run)["healings"]]
+    found = [(x["t"], x["healed"], x["interrupted"]) for x in live_metrics(run)["healings"]]
     assert found == [(0, True, False), (10, True, True), (11, True, False)]
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from engine.run.batch import results
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import document_of, play, publish, slow_unless, subscribe
@@ -42,7 +42,7 @@ def test_a_loss_that_is_too_short_to_make_a_variable_wrong_has_misses(faults):
     """The publications at 10.5 and 11.5 s are lost."""
     run = play(flood(*faults))
     assert measured(run)[1] == 2
-    last = figures(run)["healings"][-1]
+    last = live_metrics(run)["healings"][-1]
     assert (last["t"], last["missed"]) == (12, 2)
 
 

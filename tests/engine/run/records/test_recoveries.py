@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from engine.run.batch import results
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.records.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -184,7 +184,7 @@ def test_all_views_give_the_healing_time_that_the_samples_show(engine, t):
         last_wrong = max(k for k, (when, wrong) in enumerate(run.samples) if any(wrong) and when < 35)
         expected = pytest.approx(run.samples[last_wrong + 1][0] - 12)
         assert results(run)["healed_s"] == expected
-        assert figures(run)["healings"][-1]["seconds"] == expected
+        assert live_metrics(run)["healings"][-1]["seconds"] == expected
         assert run_report(run)["stabilisation"]["faults"][1]["layers"]["all"]["seconds"] == expected
     assert resumed.recoveries.all == paused.recoveries.all
 

@@ -8,7 +8,7 @@ from pydantic import TypeAdapter
 import ringcast
 from engine.run.batch import results
 from engine.run.measure.columns import with_ratios
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.report_types import Report
 from engine.run.measure.tables import TABLES
 from ringcast.declare import (
@@ -151,7 +151,7 @@ def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer,
     )
     assert [row[name] for name in unknown] == [None] * 5
     assert (row["delivery_ratio"], reason in row["warnings"]) == (1, True)
-    assert figures(run._played.run)["metrics"]["transmissions_per_publication"] is None
+    assert live_metrics(run._played.run)["metrics"]["transmissions_per_publication"] is None
 
 
 @pytest.mark.filterwarnings("ignore:Hops")

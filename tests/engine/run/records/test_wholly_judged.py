@@ -12,7 +12,7 @@ from engine.protocols.flooding import FLOOD, FLOODING
 from engine.registry import BUILT_IN, PROTOCOLS, describe
 from engine.run.batch import results
 from engine.run.interactive.moments import moment_of
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.sweeps.metrics import null_is_unhealed
@@ -66,7 +66,10 @@ def test_a_protocol_with_only_a_lower_judge_has_the_time_of_that_layer_but_no_he
     assert fault["layers"]["neighbourhood"]["seconds"] == pytest.approx(row["stabilised_s.neighbourhood"])
     # Without an end of the recovery, its counts cover both publications and the rest of the run.
     assert fault["expected"] == 2
-    assert (figures(run)["healings"][-1]["healed"], figures(run)["healings"][-1]["seconds"]) == (None, 10)
+    assert (live_metrics(run)["healings"][-1]["healed"], live_metrics(run)["healings"][-1]["seconds"]) == (
+        None,
+        10,
+    )
     assert _healing_s(Moment(run, 0.0, 0.0, run.counts)) == 10
     for metric in OF_ALL_LAYERS:
         assert (moment_of(Results(run), metric) or {}).get("from_s") is None

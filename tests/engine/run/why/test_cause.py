@@ -11,7 +11,7 @@ from engine.core.profile import Family
 from engine.registry import profile_of, protocol, register
 from engine.run.why import cause as cause_module
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from tests.engine.run.why import why_study
 from tests.engine.run.why.test_why import again, cause_of
 from tests.engine.support import play, publish, scenario, subscribe
@@ -143,7 +143,7 @@ def test_a_copy_that_crosses_the_link_is_called_misdirected_and_ends_the_route()
     run = play(document | {"protocol": {"name": "psvr", "params": {"root": "G"}}})
     answer = why(again(run), run.publications[-1], run.now, subscriber=run.network.ids.index("J"))
     why_study.check(run, answer)
-    plain = as_plain(answer)
+    plain = as_json_data(answer)
     cause, (row,) = plain["cause"], (row for row in plain["rows"] if row["node"] == "J")
     step, last = cause["steps"][cause["deciding_step"]], plain["hops"][row["way"][-1]]
     assert (step["kind"], step["title"]) == ("misdirected", "F's copy to K is not meant for J")

@@ -9,7 +9,7 @@ from engine.protocols import managed_flooding
 from engine.registry import register
 from engine.run.run import Run
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from tests.engine.run.why.test_why import cause_of
 from tests.engine.support import document_of, play, publish, subscribe
 
@@ -46,7 +46,7 @@ def test_the_route_of_a_subscriber_leads_to_the_node_at_which_the_publication_en
     events = [subscribe("X"), publish("P", 5)]
     run = play(document_of("wordless", linked("PB", "BC", "CX"), events, 300, params={"hop_limit": 1}))
     start, v = lambda _: Run(run.scenario), run.network.ids.index("X")
-    plain = as_plain(why(start, run.publications[0], run.now, subscriber=v))
+    plain = as_json_data(why(start, run.publications[0], run.now, subscriber=v))
     way = [plain["hops"][k] for k in plain["rows"][0]["way"]]
     assert [(hop["sender"], hop["receiver"]) for hop in way] == [("P", "B"), ("B", "C")]
 

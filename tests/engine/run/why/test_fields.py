@@ -6,7 +6,7 @@ import pytest
 
 from engine.registry import register
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from tests.engine.run.why.test_why import again
 from tests.engine.support import play, publish, scenario, subscribe
 
@@ -55,7 +55,7 @@ def test_delivery_explanations_accept_plug_in_messages_with_only_some_ring_routi
     register(tmp_path / "once.py")
     document = scenario({"kind": "line", "n": 3}, [subscribe("2"), publish("0", 20.0)], 21.0)
     run = play(document | {"protocol": {"name": "once"}})
-    plain = as_plain(why(again(run), run.publications[0], run.now, waiting={}, subscriber=2))
+    plain = as_json_data(why(again(run), run.publications[0], run.now, waiting={}, subscriber=2))
     (hop,), (row,) = plain["hops"], plain["rows"]
     assert hop["positions"] == ([1, 1] if {"from_pos", "goal"} <= set(names) else None)
     assert (row["node"], row["kind"]) == ("2", "not-sent")

@@ -6,7 +6,7 @@ from engine.registry import register
 from engine.run.air.notes import Withheld
 from engine.run.why.answer import why
 from engine.run.why.command_words import span
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from tests.engine.run.air.test_air import placed
 from tests.engine.run.why.test_ending import linked
 from tests.engine.run.why.test_why import again, cause_of
@@ -166,7 +166,7 @@ def test_managed_flooding_gives_its_reasons(links, params, cure, words):
     assert not cured.publications[0].missing()
     cause = cause_of(run, run.network.ids.index("Y"))
     assert (cause["sentence"], cause["also"]) == (f"X and Y missed the publication because {words}.", ["X"])
-    plain = as_plain(why(again(run), run.publications[0], run.now))
+    plain = as_json_data(why(again(run), run.publications[0], run.now))
     for row in plain["rows"]:
         last = plain["hops"][row["way"][-1]]
         assert (row["kind"], last["receiver"]) == ("withheld", cause["node"])

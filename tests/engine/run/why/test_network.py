@@ -4,7 +4,7 @@ import pytest
 from pydantic import TypeAdapter
 
 from engine.run.why.answer import why
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.run.why.types import Why
 from tests.engine.run.why.test_why import again
 from tests.engine.support import play, publish, subscribe, walkers
@@ -17,7 +17,7 @@ def answers(document, *events):
     """The answers about publications at `TIMES`, all asked for at the end of the run."""
     events = [subscribe("c"), *events, *(publish("a", t) for t in TIMES)]
     run = play(document | {"events": sorted(events, key=lambda event: event["t"]), "duration_s": 50})
-    found = [as_plain(why(again(run), p, run.now)) for p in run.publications]
+    found = [as_json_data(why(again(run), p, run.now)) for p in run.publications]
     for answer in found:
         TypeAdapter(Why).validate_python(answer, extra="forbid")  # the server would drop an undeclared field
     return found

@@ -11,7 +11,7 @@ from engine.registry import register
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why import answer
-from engine.run.why.plain import as_plain
+from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 from ringcast import Protocol, Publication, message
 from tests.engine.plain.classes_for_runs import Batcher
@@ -69,7 +69,7 @@ def routes(document, most=6):
     rows = []
     for p in published[:: 1 + len(published) // most]:
         found = answer.why(start, p, run.now)
-        shown = as_plain(found)
+        shown = as_json_data(found)
         for row in (row for row in shown["rows"] if row["state"] == "arrived"):
             hops = report["publications"][p.number - 1]["delivered"][row["node"]]["hops"]
             assert len(row["way"]) == (hops or 0), (p.id, row)
@@ -145,6 +145,6 @@ def test_why_says_that_a_route_is_unknown_if_the_replay_ends_before_the_delivery
     events = [subscribe("z"), publish("a", 5)]
     run = Run(load_scenario(document_of("flooding", explicit(list(pairwise(ascii_lowercase))), events, 6)))
     run.advance(6)
-    (row,) = as_plain(answer.why(again(run, *snapshots(run, 5)), run.publications[0], 6))["rows"]
+    (row,) = as_json_data(answer.why(again(run, *snapshots(run, 5)), run.publications[0], 6))["rows"]
     assert (row["state"], row["way"], row["kind"]) == ("arrived", [], "route-unknown")
     assert "replay stopped" in row["text"]

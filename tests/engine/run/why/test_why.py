@@ -9,8 +9,8 @@ from backend import examples
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.run.why.answer import Answer, why
+from engine.run.why.json_data import as_json_data
 from engine.run.why.origin import Start, entries, in_words, origin
-from engine.run.why.plain import as_plain
 from engine.scenario.scenario import load_scenario
 from tests.engine.random_scenarios import case
 from tests.engine.run.why import why_study
@@ -319,5 +319,5 @@ def test_the_explanation_of_a_publication_names_the_failures_present_when_it_was
         publish("4", t),
     ]
     run = play(scenario({"kind": "line", "n": 5}, events))
-    answer = as_plain(why(again(run), run.publications[0], run.now))
+    answer = as_json_data(why(again(run), run.publications[0], run.now))
     assert (answer["failed_nodes"], answer["failed_links"]) == (nodes, links)

@@ -6,8 +6,8 @@ import pytest
 from pydantic import TypeAdapter
 
 from engine.core.trace import DELIVER, SEND
-from engine.run.measure.figure_types import Figures
-from engine.run.measure.figures import figures
+from engine.run.measure.live_metric_types import Figures
+from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -47,7 +47,7 @@ def played(protocol: str, trace: str = "all") -> Run:
 def test_the_comparison_metrics_match_a_recount_from_the_trace(protocol: str) -> None:
     run = played(protocol)
     records = run.drain()
-    found = figures(run)
+    found = live_metrics(run)
     TypeAdapter(Figures).validate_python(found, extra="forbid")  # the server would drop an undeclared field
     sent = dict.fromkeys(("publication", "subscription", "structure"), 0)
     for record in records:
@@ -75,7 +75,7 @@ def test_the_comparison_metrics_match_a_recount_from_the_trace(protocol: str) ->
 @pytest.mark.slow
 def test_a_recovery_lasts_until_all_layers_are_legitimate() -> None:
     run = played("psvr")
-    start, fault = figures(run)["healings"]
+    start, fault = live_metrics(run)["healings"]
     assert (start["t"], start["cause"], start["expected"]) == (0, None, 0)
     assert (fault["t"], fault["cause"]["do"], fault["cause"]["node"]) == (60, "fail-node", "5")
     for healing in (start, fault):
@@ -94,17 +94,19 @@ def test_a_second_fault_ends_the_measurement_of_an_unfinished_recovery_from_the_
     asked["events"].append({"t": 61, "do": "fail-link", "link": ["0", "1"]})
     run = Run(load_scenario(asked), trace="none")
     run.advance(62)
-    found = [(healing["healed"], healing["seconds"]) for healing in figures(run)["healings"]]
+    found = [(healing["healed"], healing["seconds"]) for healing in live_metrics(run)["healings"]]
     assert found[1:] == [(False, 1), (False, 1)]
 
 
 @pytest.mark.slow
 def test_a_recovery_is_final_after_the_layers_stay_legitimate_for_a_round() -> None:
-    fault = figures(played("psvr"))["healings"][1]
+    fault = live_metrics(played("psvr"))["healings"][1]
     run, found = Run(load_scenario(document("psvr")), trace="none"), []
     for t in (60.5, 60 + fault["seconds"] + run.round_s / 2, END_S):
         run.advance(t)
-        found.append(tuple(figures(run)["healings"][1][name] for name in ("healed", "promised", "final")))
+        found.append(
+            tuple(live_metrics(run)["healings"][1][name] for name in ("healed", "promised", "final"))
+        )
     assert found == [(False, True, False), (True, None, False), (True, None, True)]
 
 
@@ -113,25 +115,25 @@ def test_the_comparison_metrics_report_that_simple_routing_does_not_guarantee_re
     asked["events"].append({"t": 65, "do": "restore-node", "node": "5"})
     run = Run(load_scenario(asked), trace="none")
     run.advance(END_S)
-    fault = figures(run)["healings"][-1]
+    fault = live_metrics(run)["healings"][-1]
     assert (fault["healed"], fault["promised"]) == (False, False)
 
 
 @pytest.mark.slow
 def test_the_comparison_metrics_are_the_same_with_and_without_tracing() -> None:
-    assert figures(played("psvr", trace="none")) == figures(played("psvr"))
+    assert live_metrics(played("psvr", trace="none")) == live_metrics(played("psvr"))
 
 
 def test_deliveries_in_transit_count_as_awaited_and_not_as_delivered() -> None:
     run = Run(load_scenario(document("psvr")), trace="none")
     run.advance(PUBLISHED[0])
-    found = figures(run)
+    found = live_metrics(run)
     assert (found["publications"], found["expected"], found["delivered"], found["awaited"]) == (1, 3, 0, 3)
     assert found["last_delivery_s"] is None
 
 
 def test_rates_and_averages_are_none_before_the_run_starts() -> None:
-    found = figures(Run(load_scenario(document("psvr"))))
+    found = live_metrics(Run(load_scenario(document("psvr"))))
     assert found["upkeep_per_s"] is found["metrics"]["transmissions_per_publication"] is None
     assert found["messages_per_subscription"] is None
     assert [(healing["healed"], healing["seconds"]) for healing in found["healings"]] == [(False, 0)]

@@ -19,7 +19,7 @@ MOST_HOPS = 3_000
 """If a publication has more hops, as in a flood, only the hops on the routes to its subscribers are listed."""
 
 
-def as_plain(answer: Answer) -> Why:
+def as_json_data(answer: Answer) -> Why:
     """Return the explanation as JSON data, with node ids, and with times in seconds after the publication.
 
     There is one row for each subscriber: missed deliveries first, then pending deliveries, then the rest, slowest first.
@@ -106,7 +106,7 @@ def _network(answer: Answer) -> WhyNetwork:
     }
 
 
-def hop_as_plain(hop: Hop, simulation: Simulation, since: float, parent: int | None) -> MessageHop:
+def hop_as_json_data(hop: Hop, simulation: Simulation, since: float, parent: int | None) -> MessageHop:
     """Return a hop as JSON data, with times in seconds after `since`. `parent` is the index of the hop that caused it."""
     ids, kinds = simulation.network.ids, simulation.sim.kinds
     return {
@@ -125,7 +125,7 @@ def _hop(answer: Answer, k: int, place: dict[int, int]) -> WhyHop:
     hop, entry = answer.story.hops[k], answer.decided_by(k)
     positions: list[Any] = [getattr(hop.message, name, None) for name in ("from_pos", "goal")]
     return {
-        **hop_as_plain(hop, answer.simulation, answer.publication.t, place.get(hop.parent)),
+        **hop_as_json_data(hop, answer.simulation, answer.publication.t, place.get(hop.parent)),
         "positions": None if None in positions else positions,
         "entry": None if entry is None else _entry(answer, *entry),
         "rule": code_place(answer.sent_at.get(hop.seq)),
@@ -147,7 +147,7 @@ def _entry(answer: Answer, look: Look, key: int) -> WhyEntry:
     }
 
 
-def origin_as_plain(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> PlainOrigin:
+def origin_as_json_data(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> PlainOrigin:
     """Return the origin of a value as JSON data, with the latest message first and with the run's absolute times."""
     return {
         "t": origin.t,

@@ -10,8 +10,8 @@ from engine.run.measure.books import books_of
 from engine.run.measure.columns import declaration, incomparable, measure, metric_standings, with_ratios
 from engine.run.measure.comparability import Rival
 from engine.run.measure.delivery_states import DeliveryState, awaited, is_at_rest, states
-from engine.run.measure.figure_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.live_load import is_overloaded
+from engine.run.measure.live_metric_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.live_reach import LiveStanding, have_other_starts, live_standings
 from engine.run.measure.metrics import Results
 from engine.run.measure.misses import concerned_by, tally_now
@@ -35,12 +35,12 @@ _OF_HEALINGS = ("healed_s", "missed_while_healing")
 _UNPAIRED = "the runs have different publications"
 
 
-def figures(run: RunState) -> Figures:
+def live_metrics(run: RunState) -> Figures:
     """Return the comparison metrics of a run so far. Messages count at every hop, so multi-hop protocols are comparable."""
-    return compared_figures([run])[0]
+    return compared_metrics([run])[0]
 
 
-def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
+def compared_metrics(runs: Sequence[RunState]) -> list[Figures]:
     """Return the comparison metrics of each run.
 
     The counts of deliveries cover all publications after the warm-up. Costs, delays and duplicates cover only the

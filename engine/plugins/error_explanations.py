@@ -87,7 +87,7 @@ LAYERS = {"subscriptions": "SUBSCRIPTIONS", "hood": "NEIGHBOURHOOD", "tree": "SP
 READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
 
 
-def in_plain_words(error: BaseException, at: TracebackType | None, spec: ProtocolSpec | None = None) -> Words:
+def explain_error(error: BaseException, at: TracebackType | None, spec: ProtocolSpec | None = None) -> Words:
     """Return a plain explanation and a remedy for an error in a plug-in. `at` is the innermost call in the plug-in."""
     if isinstance(error, SyntaxError):
         return _syntax(error)

@@ -5,7 +5,7 @@ from statistics import fmean
 import pytest
 
 from engine.registry import BUILT_IN
-from engine.run.measure.figures import compared_figures
+from engine.run.measure.live_metrics import compared_metrics
 from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -54,7 +54,7 @@ def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(se
     for t in moments(made):
         for run in runs:
             run.advance(t)
-        said.append((t, compared_figures(runs)))
+        said.append((t, compared_metrics(runs)))
         # MPL sends an old publication again to a node that restarts, so its results are those up to this moment.
         so_far[t] = [run_report(run)["publications"] if run.protocol.name == "mpl" else None for run in runs]
     reports = [run_report(run)["publications"] for run in runs]
@@ -105,7 +105,7 @@ def test_a_run_that_has_finished_first_reports_preliminary_metrics():
     def at(t):
         for run in runs:
             run.advance(t)
-        return compared_figures(runs)
+        return compared_metrics(runs)
 
     fast, slow = at(21.5)
     # Each of the three nodes sends once, and the subscriber is two hops away.
@@ -134,7 +134,7 @@ def test_a_delivery_on_its_way_leaves_the_reach_open_for_30_seconds_and_then_cou
         for run in runs:
             run.advance(t)
         return [
-            (found["standing"]["reach"], found["standing"]["is_starred"]) for found in compared_figures(runs)
+            (found["standing"]["reach"], found["standing"]["is_starred"]) for found in compared_metrics(runs)
         ]
 
     # Five hops take the second run 40 s.
@@ -143,7 +143,7 @@ def test_a_delivery_on_its_way_leaves_the_reach_open_for_30_seconds_and_then_cou
     assert at(81) == [(1, False), (1, False)]
     runs[0].advance(90)  # a run at another time is no rival
     assert [
-        found["standing"]["best_reach"] for found in compared_figures([*runs, Run(runs[0].scenario)])
+        found["standing"]["best_reach"] for found in compared_metrics([*runs, Run(runs[0].scenario)])
     ] == [1, 1, None]
 
 
@@ -153,7 +153,7 @@ def test_a_publication_in_flight_gives_an_honest_run_no_caveat():
     for step in range(300):
         for run in runs:
             run.advance(32 + step / 100)
-        first, second = compared_figures(runs)
+        first, second = compared_metrics(runs)
         ahead += first["awaited"] != second["awaited"]
         assert first["standing"]["caveats"] == second["standing"]["caveats"] == []
     assert ahead
@@ -173,5 +173,5 @@ def test_a_rival_that_holds_publications_back_hides_no_missed_delivery():
     runs = [run_of(cls) for cls in (Honest, Stalls, Quits)]
     for run in runs:
         run.advance(60)
-    honest, stalls, quits = (found["standing"] for found in compared_figures(runs))
+    honest, stalls, quits = (found["standing"] for found in compared_metrics(runs))
     assert (honest["caveats"], stalls["caveats"], quits["is_starred"]) == ([], ["postponed"], True)

@@ -1,4 +1,4 @@
-"""Declares the metrics of a run so far, which `engine.run.measure.figures` computes and the server returns as JSON."""
+"""Declares the metrics of a run so far, which `engine.run.measure.live_metrics` computes and the server returns as JSON."""
 
 from typing import Annotated, Any, Literal, NotRequired, TypedDict
 
