@@ -1,7 +1,5 @@
 """Turns the arguments of `ringcast.run` and `ringcast.sweep` into validated scenarios and sweeps."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Callable, Mapping, Sequence

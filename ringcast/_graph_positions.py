@@ -1,7 +1,5 @@
 """Reads the positions of a NetworkX graph's nodes by the rules for files, and refuses commands that are in degrees."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 Pictures draw the y axis of `pos` downwards, so they mirror a plot of Matplotlib.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Defines the checks and suites of `./test`, and runs a single check and counts its tests."""
 
-from __future__ import annotations
-
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Callable, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Reads the reports of pytest, vitest and Playwright: how many tests passed, and how long each took."""
 
-from __future__ import annotations
-
 import json
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A pass is stored with a hash of the check's inputs. The inputs are all files of 
 except the files that the check declares irrelevant, so a new kind of file counts until somebody decides otherwise.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -5,8 +5,6 @@ they come last and run without another such check. Servers and browsers often wa
 those gaps: they run from the start, at a low priority.
 """
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Sequence

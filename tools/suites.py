@@ -1,7 +1,5 @@
 """Defines the test suites: their commands, and which tests belong to `./test`, `ci`, `all` and `long`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path

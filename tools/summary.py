@@ -1,7 +1,5 @@
 """Prints the output of `./test`: each result as it arrives, and then the slowest parts, the duration and the totals."""
 
-from __future__ import annotations
-
 import threading
 from collections import defaultdict
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Defines the request and response bodies of the HTTP API."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal
 
 from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator

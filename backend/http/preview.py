@@ -3,8 +3,6 @@
 The picture is drawn on request, from the scenario alone. Only a few previews are cached, so they cost the server little.
 """
 
-from __future__ import annotations
-
 import io
 from html import escape
 from typing import NamedTuple

@@ -8,8 +8,6 @@ The rows also give the unhealed runs, the worst runs, the reach and the total en
 points follow from the document, and the standings by metric from the other standings.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Holds the in-memory state of one sweep on the server: its database entry, its owners, its speed and its watchers."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager

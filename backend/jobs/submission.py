@@ -1,7 +1,5 @@
 """Reduces a checked sweep to what the server's main process needs, so that it never holds a parsed document."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 

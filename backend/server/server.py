@@ -1,7 +1,5 @@
 """Opens a port, and creates a web server for it that stops cleanly."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import socket

@@ -1,7 +1,5 @@
 """Parses numeric command-line arguments, and shows progress on a terminal with tqdm."""
 
-from __future__ import annotations
-
 import sys
 from argparse import ArgumentTypeError
 from math import ceil

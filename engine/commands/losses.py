@@ -3,8 +3,6 @@
 Loss bursts may overlap with each other and with the loss that was set. The highest loss then applies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Defines `Request`, the base class of the commands `subscribe`, `unsubscribe` and `publish`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

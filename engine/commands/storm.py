@@ -4,8 +4,6 @@ The times come from Poisson processes. Each kind of fault has its own random str
 the times of the link flaps. Each target is drawn from the nodes or links that work at that time, according to the scenario.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from math import inf, sqrt
 from typing import Annotated, Literal, TypeVar

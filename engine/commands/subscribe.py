@@ -1,7 +1,5 @@
 """The commands `subscribe` and `unsubscribe` start and end a node's subscription to a channel or a content filter."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import ClassVar, Literal
 

@@ -4,8 +4,6 @@ Integers take as many bits as their domain needs; times are doubles. Corruption 
 `engine.core.storage`, many at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from itertools import accumulate, chain

@@ -1,7 +1,5 @@
 """Stores the ring positions of all neighbours sparsely, because this table is large and little used in a dense network."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any
 

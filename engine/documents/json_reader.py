@@ -4,8 +4,6 @@
 pass over the finished tree raises an error with the path of the first problem.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -19,8 +19,6 @@ from parent to child. A node keeps its parent unless a neighbour offers a smalle
 In a settled group that has no neighbour outside it, all nodes have the same group and branch, so no link is replaced.
 """
 
-from __future__ import annotations
-
 from typing import Any, TypeAlias
 
 from engine.core.declare import NONE

@@ -8,8 +8,6 @@ sender has room for another link. See `engine.layers.groups` for the groups.
 Links can keep changing if messages take longer than a hello period.
 """
 
-from __future__ import annotations
-
 from engine.core.declare import NONE, TRAILER, Ints
 from engine.layers.groups import (
     FULL,

@@ -4,8 +4,6 @@ A model is one file with a class derived from `Mobility`, and a name in `engine.
 + − × / and √ only, so that a run is the same on every machine.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from math import inf
 from typing import Annotated, ClassVar, NamedTuple, TypeAlias

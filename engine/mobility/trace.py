@@ -1,7 +1,5 @@
 """Defines the mobility model in which nodes follow given paths, such as recorded movements."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from math import inf

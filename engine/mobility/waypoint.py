@@ -3,8 +3,6 @@
 Source: Johnson, Maltz: Dynamic Source Routing in Ad Hoc Wireless Networks (1996).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from math import ceil, sqrt
 from typing import Annotated, Any, Literal

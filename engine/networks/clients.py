@@ -3,8 +3,6 @@
 A client's link breaks beyond the network's range or the radio's reach, and without either it works at any distance.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from statistics import median_low

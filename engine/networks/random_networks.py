@@ -1,7 +1,5 @@
 """Generates random networks. The same seed gives the same network on every machine."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Generates regular networks. Nodes are called "0" … "n-1", except that zones name their routers by column and row."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 from typing import Annotated, Literal

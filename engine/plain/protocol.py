@@ -1,7 +1,5 @@
 """Defines `Protocol`, `@message` and `Timer`, with which authors write protocols. See docs/your-own-protocol.md."""
 
-from __future__ import annotations
-
 import reprlib
 from collections.abc import Callable
 from dataclasses import dataclass, field

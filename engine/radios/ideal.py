@@ -1,7 +1,5 @@
 """Defines the ideal radio, on which every link has the same delay and loses messages independently."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Annotated, Literal, get_args
 

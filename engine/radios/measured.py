@@ -1,7 +1,5 @@
 """Defines the measured radio, which takes the loss in each direction of a link from its measured transmit quality."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from pydantic import Field

@@ -5,8 +5,6 @@ a link can differ. A link exists if either direction works, and the other direct
 Networks of equal nodes without signals use `Propagation` alone.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A model is one file with a class derived from `Radio`, and one line in `engine.r
 models there are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias, get_args
 

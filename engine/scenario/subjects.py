@@ -1,7 +1,5 @@
 """Draws the subjects of a workload's subscriptions and publications: channels, or content-based filters and events."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import fsum
 from typing import Annotated, Any, Protocol, TypeAlias, cast

@@ -4,8 +4,6 @@ Ranges are not expanded: value j follows from j, so an axis may have millions of
 digits: 0.15, not 0.15000000000000002, and the same on every machine.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import sys

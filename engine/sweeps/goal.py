@@ -1,7 +1,5 @@
 """Defines the goal of a sweep: one metric to optimise, bounds on other metrics, and the axes to choose among."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Annotated, Any
 

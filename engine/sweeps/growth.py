@@ -3,8 +3,6 @@
 A run is identified by the values of its axes and by its seed, because the numbers of points and runs change.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

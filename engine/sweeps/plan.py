@@ -5,8 +5,6 @@ begins with a small chunk, so that the first results come soon and from all over
 a resumed sweep uses the same chunks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from math import gcd

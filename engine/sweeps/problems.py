@@ -1,7 +1,5 @@
 """Builds the warnings about a sweep's results: failed runs, and runs with warnings."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

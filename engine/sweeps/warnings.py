@@ -1,7 +1,5 @@
 """Sums up the warnings of a sweep's runs, so that each kind is said once, with the runs and the points that it affects."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple

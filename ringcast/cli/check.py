@@ -1,7 +1,5 @@
 """Implements `ringcast check`, which searches for a small network on which a protocol breaks a promise."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

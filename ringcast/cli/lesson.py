@@ -1,7 +1,5 @@
 """Implements `ringcast lesson`, which checks lessons by simulating them, and exercises by running their code."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import textwrap

@@ -1,7 +1,5 @@
 """Implements `ringcast list` and `ringcast end`, which list and end the sessions and sweeps of the local server."""
 
-from __future__ import annotations
-
 import argparse
 import json
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Implements `ringcast run` and `ringcast link`, which simulate a scenario to its end."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

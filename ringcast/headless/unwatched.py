@@ -1,7 +1,5 @@
 """Sets up a run without viewers, and says on standard error when its protocol is being compiled."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

@@ -1,7 +1,5 @@
 """Styles the plots, and saves them as SVG files that are identical for the same drawing."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Sends messages, which are tuples of plain data, between two processes in batches."""
 
-from __future__ import annotations
-
 import asyncio
 import marshal
 import socket

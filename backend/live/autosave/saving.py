@@ -4,8 +4,6 @@ A command is on disk before it is confirmed, and so is every other change of the
 second. One thread writes in the order of the calls, so that an older state never replaces a newer one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import sqlite3

@@ -1,7 +1,5 @@
 """Answers questions about a session's past, by replaying it in a worker thread while the session continues."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

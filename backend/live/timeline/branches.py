@@ -7,8 +7,6 @@ branch's past, from which it can be recreated. So nothing that was simulated is 
 A change that would exceed the limits below is refused, so that the owner chooses what to delete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import compress, count

@@ -1,7 +1,5 @@
 """Keeps a run's history in bounded memory: the wrong variables of each layer, and the reach of each publication."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 

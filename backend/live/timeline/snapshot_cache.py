@@ -9,8 +9,6 @@ and only the server's own replays are kept, so nobody can substitute another run
 total size; snapshots of examples are never evicted.
 """
 
-from __future__ import annotations
-
 import hashlib
 import marshal
 import os

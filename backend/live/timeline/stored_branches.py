@@ -1,7 +1,5 @@
 """Converts a session's branches to plain data and back, so that undone work survives a restart of the server."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from itertools import count
 from typing import Any

@@ -1,7 +1,5 @@
 """Adapts a session's scenario for a compared run, which differs only in its protocol or radio."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

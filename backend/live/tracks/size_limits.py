@@ -1,7 +1,5 @@
 """Limits the size of a session's network, so that no step of one session delays the other sessions for long."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from backend.settings import Settings

@@ -1,7 +1,5 @@
 """Encodes binary state frames: a 32-byte header and little-endian columns of numbers, as docs/wire.md describes."""
 
-from __future__ import annotations
-
 import struct
 import sys
 from array import array

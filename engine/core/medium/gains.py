@@ -1,7 +1,5 @@
 """Holds the received powers between static nodes in flat arrays, which the compiled engine takes without converting."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain

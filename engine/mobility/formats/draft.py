@@ -4,8 +4,6 @@ Movement files number their nodes. In a given network number k is its k-th node;
 a network of their own.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Writes GraphML and GML with NetworkX. `own_files` defines the attributes that only Ringcast reads."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A workbook may have 20 sheets, 40 MB of uncompressed data, 5 million characters 
 These limits do not bound openpyxl's time, so a server reads uploads in a process that it can end.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import warnings

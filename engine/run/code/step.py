@@ -5,8 +5,6 @@ the interpreted engine. The report contains only calls of rules, which the nodes
 message or failed node reveals a hidden fault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf, nextafter

@@ -1,7 +1,5 @@
 """Holds the current nodes, links and positions of a run, which start as the scenario says and change with commands."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Container, Mapping, Sequence
 from functools import cached_property

@@ -9,8 +9,6 @@ and the same pairs in range, and know nothing of positions. Nodes move in fixed 
 its time. A frame that is on the air during a step is received according to the powers at the end of the frame.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from math import inf

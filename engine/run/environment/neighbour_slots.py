@@ -6,8 +6,6 @@ slot names the node itself. The last slot always stays free: frames in flight to
 are lost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -14,8 +14,6 @@ transmissions and duplicates. In a declared protocol, a copy that has waited at 
 latest copy for the same subscriber, or else of the first copy that reached the node.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """Checks that a scenario's protocol, network, parameters and events are compatible with each other."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import inf
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Prepares the simulation of a scenario: it resolves the parameters, builds network and schedule, and picks an engine."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """Defines Simulation, through which judges and views read a run on either engine, and its interpreted subclass."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from bisect import bisect_left
 from collections import Counter

@@ -6,8 +6,6 @@ now gets the publication had missed it for that reason. Any other cause needs ma
 on request, and for one subscriber.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Puts a corrected value into words, from the label, kind and axes that its layer declares."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

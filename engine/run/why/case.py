@@ -1,7 +1,5 @@
 """Defines `Case`, the evidence from the replays of a publication, and `Reason`, the explanation of a missed delivery."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Turns the result of the search for corrections into a sentence, and into the steps from the fault to the miss."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 

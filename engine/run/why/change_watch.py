@@ -4,8 +4,6 @@ A watched value is one that the web UI shows: a fact about a node, such as its p
 Only the node's own rules, a command or a movement can change it, so the values are compared after each of these.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import Any, TypeAlias

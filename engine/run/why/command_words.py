@@ -1,7 +1,5 @@
 """Puts commands and times into the words of an explanation."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Any

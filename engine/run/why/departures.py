@@ -1,7 +1,5 @@
 """Records the nodes that unsubscribed or failed while a publication could still reach a subscriber."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any

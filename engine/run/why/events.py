@@ -13,8 +13,6 @@ late in a replay without losses. With losses, movement or a withheld copy, any c
 so only the commands of the last 30 s are tried. These times are longer on a slow radio.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Lists the messages of one layer in a time interval, each with the message that caused it."""
 
-from __future__ import annotations
-
 from engine.core.declare import NONE, Layer
 from engine.run.why.json_data import hop_as_json_data
 from engine.run.why.origin import Start

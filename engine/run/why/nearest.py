@@ -1,7 +1,5 @@
 """Finds where a publication came nearest to a subscriber that missed it, and what stopped it there."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from engine.run.simulation.simulation import Simulation

@@ -1,7 +1,5 @@
 """Captures the positions and links of a network at one time of a replay, for the map beside an explanation."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from engine.run.simulation.simulation import Simulation

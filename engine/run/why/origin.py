@@ -6,8 +6,6 @@ remaining interval is replayed and watched. The event that is found did set the 
 changed back between two snapshots, a later event set it again, and is not found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from itertools import compress

@@ -4,8 +4,6 @@ The reference is the run after 60 s of healing, then the run without faults, and
 search also tries single losses and nodes, and leaves out single commands.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass

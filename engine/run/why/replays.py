@@ -1,7 +1,5 @@
 """Replays a publication in copies of the run, with corrections, within a budget of engine events."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

@@ -6,8 +6,6 @@ the reference run, and replays. It repeats this until the subscriber receives th
 correction, variable and entry without which the replay still succeeds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, islice

@@ -1,7 +1,5 @@
 """Takes a snapshot of a node's routing table whenever the node handles a given publication."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Describes a single correction in words, and the steps around it."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

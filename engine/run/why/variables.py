@@ -4,8 +4,6 @@ A declared variable is a number or nested lists. An attribute of a class may be 
 dictionary or the members of a set.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, MutableSet
 from dataclasses import dataclass
 from typing import Any, NamedTuple

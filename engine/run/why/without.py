@@ -4,8 +4,6 @@ Many protocols store what their neighbours send, and evaluate it on a timer. A r
 node. So the time since the timer last fired can be replayed for that node alone, with one message left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from copy import deepcopy
 from dataclasses import dataclass, field

@@ -7,8 +7,6 @@ separate run. All clients have the same IP address. If they run on the server's 
 and no network delay.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

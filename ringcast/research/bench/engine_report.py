@@ -1,7 +1,5 @@
 """Formats the results of `ringcast bench engine` as Markdown tables and as a plot, for docs/performance.md."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING

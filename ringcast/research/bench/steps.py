@@ -4,8 +4,6 @@ A session runs on a large network with one viewer, who selects a node and then g
 what a session does before it yields to the event loop. Its CPU time is measured. The clock skips idle time.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import selectors

@@ -1,7 +1,5 @@
 """Defines the data points and verdicts of a figure, and writes NAME.csv (long form), NAME.svg and NAME.verdict.json."""
 
-from __future__ import annotations
-
 import csv
 import json
 import math
