@@ -1,5 +1,7 @@
 """Defines `ringcast.run`, which simulates one scenario, and its result `Run`."""
 
+from __future__ import annotations
+
 from collections.abc import Hashable, Sequence
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal

@@ -21,7 +21,8 @@ from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.measure.report_types import Report
 from engine.scenario import share_link
-from ringcast.cli import main, parser, play
+from ringcast.cli import main, parser
+from ringcast.cli import run as run_command
 from ringcast.cli.commands import COMMANDS
 from tests.backend.support import scenario
 from tests.engine.run.measure.test_radio_budget import one_percent
@@ -224,8 +225,8 @@ def test_both_engines_write_the_same_trace(call: Call, document: str, tmp_path: 
 def test_a_long_run_shows_progress_only_on_a_terminal(
     call: Call, document: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(play, "SILENT_S", 0.0)
-    monkeypatch.setattr(play, "EVENTS_PER_SLICE", {"interpreted": 100, "compiled": 100})
+    monkeypatch.setattr(run_command, "SILENT_S", 0.0)
+    monkeypatch.setattr(run_command, "EVENTS_PER_SLICE", {"interpreted": 100, "compiled": 100})
     assert call("run", document)[2] == "", "standard error is no terminal here"
     monkeypatch.setattr(terminal, "is_terminal", lambda: True)
     assert "of 60.0 s (" in call("run", document)[2]
