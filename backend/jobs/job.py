@@ -140,8 +140,8 @@ class SweepJob:
 
     def update(self, progress: Progress) -> None:
         """Copy the batch process's progress report into the job: run counts, speed, time left and activity."""
-        # The process reports too few runs until it has read the folder.
-        if progress.done >= self.entry.done:
+        # The process reports no runs until it has read the folder. It may then find fewer, if a file is damaged.
+        if progress.done or not progress.doing:
             self.entry.done = min(progress.done, self.entry.runs)
             self.entry.failed = progress.failed
         self.per_s, self.left_s, self.doing = progress.per_s, progress.left_s, progress.doing

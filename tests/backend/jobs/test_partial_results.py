@@ -130,16 +130,15 @@ def test_a_stopped_grown_sweep_takes_the_runs_that_the_smaller_sweep_has_finishe
     assert counter.progress().done == 7
 
 
-def test_a_running_sweep_counts_its_kept_runs_before_it_has_copied_them(own_server):
+def test_a_resumed_sweep_keeps_its_count_until_the_batch_process_has_read_the_folder(own_server):
     server = own_server()
     id = post(server, "wait")["id"]
     until(server, id, "running", done=1)
     grown = server.server.state.jobs.find(id)
     grown.entry.done = 4
     counts = []
-    for done in (0, 2, 5):
-        grown.update(
-            Progress.model_validate({"is": "progress", "job": id, "done": done, "failed": 0, "of": 6})
-        )
+    for done, doing in [(0, "starting"), (2, None), (5, None)]:  # two runs were in a damaged chunk
+        report = {"is": "progress", "job": id, "done": done, "failed": 0, "of": 6, "doing": doing}
+        grown.update(Progress.model_validate(report))
         counts.append(job(server, id)["done"])
-    assert counts == [4, 4, 5]
+    assert counts == [4, 2, 5]
