@@ -46,7 +46,7 @@ def write(folder: Path) -> None:
 
 def settings() -> dict[str, Any]:
     """Return mkdocs.yml, with the protocols, the figures and the decisions added to the navigation."""
-    config: dict[str, Any] = yaml.safe_load((ROOT / SETTINGS).read_text("utf-8"))
+    config: dict[str, Any] = yaml.safe_load(Path(__file__).with_name(SETTINGS).read_text("utf-8"))
     sections = {title: entries for section in config["nav"] for title, entries in section.items()}
     sections["Protocols"] += systems.navigation()
     sections["Measure"].append({"The papers' figures": [{"Overview": "figures/README.md"}, *figures.pages()]})

@@ -16,7 +16,7 @@ from tools import docs, install, static_page, uv, wheel
 from tools.console import ROOT
 
 VERSIONS = re.compile(r"^[a-z0-9][\w.-]*==[^\\\n]+", re.MULTILINE)
-DESCRIPTION = (ROOT / "DESCRIPTION.md").read_text("utf-8")
+DESCRIPTION = (ROOT / "tools/DESCRIPTION.md").read_text("utf-8")
 EXAMPLE = re.search(r"```python\n(.*?)^print", DESCRIPTION, re.DOTALL | re.MULTILINE)[1]
 EXAMPLE += """
 assert run.report["digest"] == run.digest

@@ -42,7 +42,7 @@ Config = dict[str, str | list[str] | None] | None
 LOCK = "requirements.lock"
 SOURCES = (
     *parts.WHEEL_SOURCES, parts.PAGE_LOCK, LOCK, ".npmrc", "CHANGELOG.md", "docs", "docs_site", "examples",
-    "frontend", "mkdocs.yml", "package-lock.json", "package.json", "README.md", "tests", "tsconfig.base.json",
+    "frontend", "package-lock.json", "package.json", "README.md", "tests", "tsconfig.base.json",
 )  # fmt: skip
 """The contents of the sdist. The documentation shows some files of `tests`."""
 FOREIGN = (

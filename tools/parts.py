@@ -17,7 +17,7 @@ BUILT = Path("backend", "built")
 IN_PACKAGE = {"page": PAGE, "ringcast.html": PAGE_FILE, "docs": DOCS, "sweeps": Path("examples", "sweeps")}
 
 PACKAGES = ("ringcast", "engine", "backend", "spark_batch")
-WHEEL_SOURCES = ("pyproject.toml", "DESCRIPTION.md", "LICENSE", "tools", *PACKAGES)
+WHEEL_SOURCES = ("pyproject.toml", "LICENSE", "tools", *PACKAGES)
 """With the parts, these make a wheel."""
 NOTICE_SOURCES = ("tools/notices.py", "tools/inner_libraries.toml", "docs/data.md", "LICENSE")
 """With the packages, these make the licence notices."""

@@ -1,4 +1,4 @@
-"""Tests for import cycles. The contract in pyproject.toml compares siblings, so it misses a cycle through the `__init__`
+"""Tests for import cycles. The contract in importlinter.toml compares siblings, so it misses a cycle through the `__init__`
 of their package.
 """
 

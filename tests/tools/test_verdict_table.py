@@ -79,7 +79,7 @@ def test_the_bound_of_figure_7_holds_with_the_default_shortcuts_as_the_summary_s
 
 
 def test_no_other_page_counts_verdicts():
-    pages = [*(ROOT / "docs").rglob("*.md"), ROOT / "DESCRIPTION.md", ROOT / "CONTRIBUTING.md"]
+    pages = [*(ROOT / "docs").rglob("*.md"), ROOT / "tools/DESCRIPTION.md", ROOT / "CONTRIBUTING.md"]
     counting = {x for x in pages if re.search(r"\d+ verdicts|\d+ agree, \d+ differ", x.read_text("utf-8"))}
     assert counting == {FOLDER / "verdicts.md", FOLDER / "psvr.md"}
 

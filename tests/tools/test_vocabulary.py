@@ -21,7 +21,7 @@ STANDARD_TERMS = {
 NOT_PROSE = re.compile(r"(`+).*?\1|<!--.*?-->|\]\([^)]*\)|\*Play\b[^*\n]*\*", re.DOTALL)
 PAGES = [
     "README.md",
-    "DESCRIPTION.md",
+    "tools/DESCRIPTION.md",
     "CONTRIBUTING.md",
     *sorted(p.relative_to(ROOT).as_posix() for p in ROOT.glob("docs/**/*") if p.suffix in (".md", ".ipynb")),
 ]
