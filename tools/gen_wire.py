@@ -48,6 +48,13 @@ from engine.sweeps.earlier.removed_metrics import REMOVED
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
 OPTIONAL = "x-optional"  # in the schema of a field that the server may leave out
+SIMPLE_TYPES = {
+    "string": "string",
+    "integer": "number",
+    "number": "number",
+    "boolean": "boolean",
+    "null": "null",
+}
 HEAD = """\
 // Written by tools/gen_wire.py from {source}. Do not edit.
 /* eslint-disable */
@@ -90,7 +97,7 @@ def models() -> list[type]:
     return [*client, *server, protocols.Protocol, CatalogueEntry, *api]
 
 
-def ts_type(schema: dict[str, Any]) -> str:  # noqa: C901
+def ts_type(schema: dict[str, Any]) -> str:
     """A JSON schema as a TypeScript type."""
     if "$ref" in schema:
         return str(schema["$ref"]).rsplit("/", 1)[1]
@@ -101,22 +108,21 @@ def ts_type(schema: dict[str, Any]) -> str:  # noqa: C901
     for key in ("anyOf", "oneOf", "allOf"):
         if key in schema:
             return " | ".join(dict.fromkeys(ts_type(s) for s in schema[key]))
-    match schema.get("type"):
-        case "string":
-            return "string"
-        case "integer" | "number":
-            return "number"
-        case "boolean":
-            return "boolean"
-        case "null":
-            return "null"
+    match kind := schema.get("type", ""):
         case "array":
-            inner = ts_type(schema["items"])
-            return f"({inner})[]" if " " in inner else f"{inner}[]"
+            return _array_type(schema)
         case "object":
             more = schema.get("additionalProperties", True)
             return f"Record<string, {ts_type(more) if isinstance(more, dict) else 'unknown'}>"
-    return "unknown"
+    return SIMPLE_TYPES.get(kind, "unknown")
+
+
+def _array_type(schema: dict[str, Any]) -> str:
+    """The JSON schema of a list or a tuple as a TypeScript type."""
+    if "prefixItems" in schema:
+        return f"[{', '.join(map(ts_type, schema['prefixItems']))}]"
+    inner = ts_type(schema["items"])
+    return f"({inner})[]" if " " in inner else f"{inner}[]"
 
 
 def _literal(value: object) -> str:
@@ -216,6 +222,32 @@ def declarations_ts(source: str, name: str, declared: object) -> str:
     return HEAD.format(source=source) + f"export const {name} = {text} as const;\n"
 
 
+def commands_ts() -> str:
+    """Return the text of commands.gen.ts: the declarations, and one interface with the fields of all commands."""
+    _, schema = TypeAdapter.json_schemas([(c, "validation", TypeAdapter(c)) for c in COMMANDS])
+    models = schema["$defs"]
+    fields: dict[str, list[dict[str, Any]]] = {}
+    for command in COMMANDS:
+        for name, inner in models.pop(command.__name__)["properties"].items():
+            fields.setdefault(name, []).extend(_without_null(inner))
+    del fields["do"]
+    # What remains are the models that fields refer to.
+    types = {
+        model: {name: _without_null(inner) for name, inner in x["properties"].items()}
+        for model, x in models.items()
+    }
+    out = declarations_ts("engine/commands", "COMMANDS", {c.name(): c.describe() for c in COMMANDS}) + "\n"
+    for model, alternatives in (types | {"CommandFields": fields}).items():
+        properties = {name: {"anyOf": schemas} for name, schemas in alternatives.items()}
+        out += interface(model, models.get(model, {}) | {"properties": properties}, asked=True)
+    return out.rstrip() + "\n"
+
+
+def _without_null(schema: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the alternatives of a field's schema. An event leaves out a field instead of setting it to null."""
+    return [x for x in schema.get("anyOf", [schema]) if x.get("type") != "null"]
+
+
 def sample_traffic() -> dict[str, Any]:
     """Return the sample workload, and its numbers of nodes for each network size up to 1,000 at which they change."""
     sizes: dict[tuple[object, object], dict[str, object]] = {}
@@ -253,7 +285,6 @@ def secrets() -> dict[str, tuple[str, ...]]:
 
 def generate() -> dict[Path, str]:
     """The text of each file."""
-    commands = {command.name(): command.describe() for command in COMMANDS}
     metrics = {metric.name: metric.describe() for metric in METRICS}
     removed = {
         name: x.stored.describe() | {"successor": x.successor, "of_routes": x.of_routes}
@@ -262,7 +293,7 @@ def generate() -> dict[Path, str]:
     return {
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
-        WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
+        WIRE / "commands.gen.ts": commands_ts(),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/measure/metrics.py", "METRICS", metrics),
         WIRE / "removedMetrics.gen.ts": declarations_ts(
             "engine/sweeps/earlier/removed_metrics.py", "REMOVED_METRICS", removed

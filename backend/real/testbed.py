@@ -13,6 +13,7 @@ from typing import Any
 
 from backend.real.mirror import Mirror
 from backend.real.program import real_protocol
+from engine.commands import registry
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.plugins.found import hand_down
@@ -24,12 +25,7 @@ from engine.run.simulation.simulation import InterpretedSimulation
 from engine.scenario.scenario import Scenario
 
 MOST_PROCESSES = 64
-COMMANDS = (
-    "subscribe", "unsubscribe", "publish", "fail-node", "restore-node", "remove-node", "fail-link", "restore-link",
-    "remove-link", "change-links", "partition", "restore-all", "set-loss", "loss-burst", "corrupt", "storm", "plant",
-    "guess", "note",
-)  # fmt: skip
-"""All other commands move or add nodes, or reach into the simulator's queue of events."""
+COMMANDS = tuple(command.name() for command in registry.COMMANDS if command.in_testbed)
 MOST_FAULTS = 20
 """The largest number of faults that a comparison lists."""
 UNFINISHED = "deliveries still on their way"
@@ -54,7 +50,7 @@ class RealSimulation(InterpretedSimulation):
 
 def check_command(command: Command, path: str) -> None:
     """Raise ScenarioError for a command that real processes cannot carry out."""
-    if command.do not in COMMANDS:
+    if not command.in_testbed:
         raise ScenarioError(f"{path}.do", command.do, ", ".join(COMMANDS), "not possible in a testbed")
     if command.new_nodes:
         raise ScenarioError(f"{path}.do", command.do, "a storm without joins", "no node can join a testbed")

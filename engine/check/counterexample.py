@@ -11,6 +11,8 @@ from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
 from engine.check.model import subject
 from engine.check.stand_ins import document_of, node_values, with_stand_ins
+from engine.commands.command import filled
+from engine.commands.registry import COMMANDS
 from engine.documents.wording import called
 from engine.run.sharing import shared
 from engine.scenario import expectation
@@ -18,24 +20,8 @@ from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import encode
 
 LEAD_S = 3.0
-CLAUSES = {
-    "subscribe": ("{node} subscribes to {subject}", "subscriptions begin"),
-    "unsubscribe": ("{node} unsubscribes from {subject}", "subscriptions end"),
-    "publish": ("{node} publishes on {subject}", "publications start"),
-    "fail-node": ("{node} fails", "nodes fail"),
-    "restore-node": ("{node} restarts", "nodes restart"),
-    "fail-link": ("link {link} fails", "links fail"),
-    "restore-link": ("link {link} works again", "links work again"),
-    "add-link": ("link {link} is added", "links are added"),
-    "add-node": ("{id} joins next to {links}", "nodes join"),
-    "attach": ("{node} moves to {to}", "clients move"),
-    "corrupt": ("{node} is corrupted", "nodes are corrupted"),
-    "corrupt-messages": ("the messages in flight are corrupted", "corruptions of messages happen"),
-    "deliver-message": ("{which} from {from} to {to} arrives first", "messages arrive in a chosen order"),
-    "delay-message": ("{which} from {from} to {to} is delayed by {by_s:g} s", "messages are delayed"),
-    "set-timer": ("the timer {timer} of {node} fires", "timers fire early"),
-}
-"""For each command, the wording of a single event and the wording of several events in a row."""
+CLAUSES = {c.name(): c.wording.counterexample for c in COMMANDS if c.wording.counterexample}
+"""The wording of the commands that the checker can follow."""
 ORDINALS = {1: "the", 2: "the second", 3: "the third", 4: "the fourth"}
 
 
@@ -118,6 +104,8 @@ def _clause(event: Event) -> str:
         )
     if "channel" in event or "content" in event:
         words["subject"] = in_words(subject(event))
-    clause = CLAUSES[event["do"]][0].format(**words)
+    if "by_s" in event:
+        words["by_s"] = f"{event['by_s']:g} s"
+    clause = filled(CLAUSES[event["do"]][0], lambda field: str(words.get(field, "")))
     # A delivery belongs to the moment of the event before it.
     return clause if event["do"] == "deliver-message" else f"{clause} at {event['t']:g} s"

@@ -17,7 +17,14 @@ class AddLink(Command):
     """Adds a link between two nodes. If links depend on a range, the new link acts as a cable and works at any distance."""
 
     title = "Link"
-    wording = Wording("{link}", "are linked", "were linked", "links are added")
+    wording = Wording(
+        "{link}",
+        "are linked",
+        "were linked",
+        "links are added",
+        story=("added {theLink}", "{theLink} appeared"),
+        counterexample=("link {link} is added", "links are added"),
+    )
     symbol, effect = "join", "change"
     outage = Outage("links", "restores")
     covered_by = (Promise.JOIN,)
@@ -57,12 +64,19 @@ class RemoveLink(Command):
     """Removes a link permanently; restoring all links does not bring it back."""
 
     title = "Remove"
-    wording = Wording("{link}", "is removed", "was removed", "links are removed")
+    wording = Wording(
+        "{link}",
+        "is removed",
+        "was removed",
+        "links are removed",
+        story=("removed {theLink}", "{theLink} disappeared"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("links", "removes")
     covered_by = (Promise.LINK_FAILS,)
     edits_network = True
     menu = Menu("link", "delete")
+    in_testbed = True
 
     do: Literal["remove-link"]
     link: Link = Field(description="the two ends of a link; neither is a client")

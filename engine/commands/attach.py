@@ -1,11 +1,13 @@
 """The command `attach` moves a client to another router."""
 
+from collections.abc import Collection
 from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Target
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
@@ -16,7 +18,14 @@ class Attach(Command):
     """Attaches a client to another router."""
 
     title = "Attach to a router"
-    wording = Wording("{node}", "moves to {to}", "moved to {to}", "clients move")
+    wording = Wording(
+        "{node}",
+        "moves to {to}",
+        "moved to {to}",
+        "clients move",
+        story=("attached {who} to {to}", "{who} moved to {to}"),
+        counterexample=("{node} moves to {to}", "clients move"),
+    )
     symbol, effect = "move", "change"
     covered_by = (Promise.CLIENT_MOVES,)
     edits_network = True
@@ -45,6 +54,12 @@ class Attach(Command):
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.router[self.node] = self.to
+
+    def has_target(self, simulation: World) -> bool:
+        return simulation.is_working(self.node)
+
+    def affected_state(self, simulation: World, targets: Collection[Target]) -> object:
+        return simulation.placement(simulation.network.index(self.node))
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.attach(simulation.network.index(self.node), simulation.network.index(self.to))

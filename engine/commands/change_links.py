@@ -17,9 +17,12 @@ class ChangeLinks(Command):
     """Applies all changes that `topology.trace` has for one time. Only the schedule creates this command."""
 
     title = "Links change"
-    wording = Wording("the links", "change", "changed", "changes of links")
+    wording = Wording(
+        "the links", "change", "changed", "changes of links", story=("changed the links", "the links changed")
+    )
     symbol, effect = "move", "change"
     covered_by = (Promise.LINK_FAILS, Promise.JOIN)
+    in_testbed = True
 
     do: Literal["change-links"]
     ratios: tuple[tuple[str, str, float, float], ...]
@@ -36,6 +39,9 @@ class ChangeLinks(Command):
         for a, b, there, back in self.ratios:
             for direction, ratio in (((a, b), there), ((b, a), back)):
                 (registry.silent.discard if ratio else registry.silent.add)(direction)
+
+    def has_target(self, simulation: World) -> bool:
+        return any(simulation.is_working(a) and simulation.is_working(b) for a, b, _, _ in self.ratios)
 
     def apply(self, simulation: World, index: int) -> None:
         """Give the simulation the delivery ratio of each direction of the changed links, keyed by (sender, receiver)."""

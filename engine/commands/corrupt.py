@@ -40,9 +40,15 @@ class Corrupt(NodeCommand):
             "are corrupted[ in their {layer} layer][ (variable “{field}”)]",
             "were corrupted[ in their {layer} layer][ (variable “{field}”)]",
         ),
+        story=(
+            "corrupted [the variable “{field}” in ][the {layer} layer of ]{who}",
+            "a fault corrupted [the variable “{field}” in ][the {layer} layer of ]{who}",
+        ),
+        counterexample=("{node} is corrupted", "nodes are corrupted"),
     )
     symbol, effect = "corrupted", "fault"
     menu = Menu("node", "c", when="works", fields={"layer": ANY})
+    in_testbed = True
 
     do: Literal["corrupt"]
     node: NodeId | None = Field(default=None, description='a node id, or "*" for every node that works')
@@ -110,6 +116,9 @@ class Corrupt(NodeCommand):
         if isinstance(self.value, tuple) or self.value != int(self.value) or not low <= self.value <= high:
             allowed = f"a whole number from {low} to {high}"
             raise ScenarioError(f"{path}.value", self.value, allowed, f"outside what {self.field} can hold")
+
+    def has_target(self, simulation: World) -> bool:
+        return any(map(simulation.is_working, simulation.network.ids if self.node == ANY else self.ids))
 
     def apply(self, simulation: World, index: int) -> None:
         """Overwrite variables of the target nodes with `value`, or with random values seeded by the event's `index`."""

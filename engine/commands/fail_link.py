@@ -16,11 +16,19 @@ class FailLink(Command):
     """The link stops carrying messages; with `oneway`, only from its first node to its second."""
 
     title = "Cut"
-    wording = Wording("{link}", "fails", "failed", "links fail")
+    wording = Wording(
+        "{link}",
+        "fails",
+        "failed",
+        "links fail",
+        story=("cut {link}", "{theLink} failed"),
+        counterexample=("link {link} fails", "links fail"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("links", "fails")
     covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="works")
+    in_testbed = True
 
     do: Literal["fail-link"]
     link: Link = Field(description="the two ends of the link")
@@ -35,11 +43,19 @@ class RestoreLink(Command):
     """A failed link carries messages again; with `oneway` only from its first node to its second."""
 
     title = "Restore"
-    wording = Wording("{link}", "works again", "worked again", "links work again")
+    wording = Wording(
+        "{link}",
+        "works again",
+        "worked again",
+        "links work again",
+        story=("restored {link}", "{theLink} came back"),
+        counterexample=("link {link} works again", "links work again"),
+    )
     symbol, effect = "restore", "repair"
     outage = Outage("links", "restores")
     covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="failed")
+    in_testbed = True
 
     do: Literal["restore-link"]
     link: Link = Field(description="the two ends of the link")

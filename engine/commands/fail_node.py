@@ -13,11 +13,20 @@ class FailNode(NodeCommand):
     """A node stops: it neither sends nor receives."""
 
     title = "Switch off"
-    wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail", ("fail", "failed"))
+    wording = Wording(
+        "[{node}][{nodes}]",
+        "fails",
+        "failed",
+        "nodes fail",
+        ("fail", "failed"),
+        story=("switched off {who}", "{who} failed"),
+        counterexample=("{node} fails", "nodes fail"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("nodes", "fails")
     covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "f", when="works")
+    in_testbed = True
 
     do: Literal["fail-node"]
 
@@ -31,13 +40,20 @@ class RestoreNode(NodeCommand):
 
     title = "Switch on"
     wording = Wording(
-        "[{node}][{nodes}]", "works again", "worked again", "nodes work again", ("work again", "worked again")
+        "[{node}][{nodes}]",
+        "works again",
+        "worked again",
+        "nodes work again",
+        ("work again", "worked again"),
+        story=("switched {who} on again", "{who} came back"),
+        counterexample=("{node} restarts", "nodes restart"),
     )
     symbol, effect = "restore", "repair"
     outage = Outage("nodes", "restores")
     covered_by = (Promise.REBOOT,)
     menu = Menu("node", "f", when="failed")
     changes_failed_nodes = True
+    in_testbed = True
 
     do: Literal["restore-node"]
 

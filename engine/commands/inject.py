@@ -19,8 +19,15 @@ class Inject(Command):
     """A made-up message arrives at `to` as if its neighbour `from` had sent it."""
 
     title = "Inject a message"
-    wording = Wording("a made-up {message}", "arrives at {to}", "arrived at {to}", "made-up messages arrive")
+    wording = Wording(
+        "a made-up {message}",
+        "arrives at {to}",
+        "arrived at {to}",
+        "made-up messages arrive",
+        story=("injected a made-up {message} at {to}", "a made-up {message} arrived at {to}"),
+    )
     symbol, effect = "corrupted", "fault"
+    is_indirect = True
 
     do: Literal["inject"]
     to: NodeId = Field(description="the receiver")
@@ -63,6 +70,9 @@ class Inject(Command):
     def check_state(self, simulation: World, path: str) -> None:
         """Refuse fields that the message does not have, and values that they cannot hold. Raises ScenarioError."""
         self._message(simulation, path)
+
+    def has_target(self, simulation: World) -> bool:
+        return simulation.is_working(self.to)
 
     def apply(self, simulation: World, index: int) -> None:
         to, sender = simulation.network.index(self.to), simulation.network.index(self.from_)

@@ -26,7 +26,14 @@ class Leave(NodeCommand):
     """
 
     title = "Leave gracefully"
-    wording = Wording("[{node}][{nodes}]", "leaves", "left", "nodes leave", ("leave", "left"))
+    wording = Wording(
+        "[{node}][{nodes}]",
+        "leaves",
+        "left",
+        "nodes leave",
+        ("leave", "left"),
+        story=("let {who} leave", "{who} left"),
+    )
     symbol, effect = "move", "change"
     covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "g", when="works")

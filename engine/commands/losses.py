@@ -3,30 +3,47 @@
 Loss bursts may overlap with each other and with the loss that was set. The highest loss then applies.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import Literal
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Target
 from engine.commands.world import Burst, Pair, World, directions
 from engine.documents.field_types import Boolean, Duration, Fraction, Link, invalid
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
 
 
-class SetLoss(Command):
+class _LossCommand(Command):
+    """The base class of the commands that change loss rates."""
+
+    covered_by = ()
+    changes_loss = True
+    is_indirect = True
+
+    def affected_state(self, simulation: World, targets: Collection[Target]) -> object:
+        return simulation.link_state(self.target_link)
+
+
+class SetLoss(_LossCommand):
     """From now on this share of messages is lost, everywhere or on one link; 1 loses all, as when jammed.
 
     With `oneway` only from the link's first node to its second.
     """
 
     title = "Set the loss"
-    wording = Wording("the loss[ on {link}]", "is set to {loss}", "was set to {loss}", "losses are set")
+    wording = Wording(
+        "the loss[ on {link}]",
+        "is set to {loss}",
+        "was set to {loss}",
+        "losses are set",
+        story=("set the loss[ on {link}] to {loss}", "the loss[ on {link}] was set to {loss}"),
+    )
     symbol, effect = "loss", "fault"
-    covered_by = ()
-    changes_loss = True
+    in_testbed = True
 
     do: Literal["set-loss"]
     loss: Fraction = Field(
@@ -48,7 +65,7 @@ class SetLoss(Command):
         )
 
 
-class LossBurst(Command):
+class LossBurst(_LossCommand):
     """For a while this share of messages is lost: everywhere, on one link, or on all links of some nodes.
 
     With `oneway` only from the link's first node to its second.
@@ -60,10 +77,13 @@ class LossBurst(Command):
         "begins, for {duration_s}",
         "began",
         "loss bursts begin",
+        story=(
+            "started a burst of {loss} loss[ on {link}][ at {who}]",
+            "a burst of {loss} loss began[ on {link}][ at {who}]",
+        ),
     )
     symbol, effect = "loss", "fault"
-    covered_by = ()
-    changes_loss = True
+    in_testbed = True
 
     do: Literal["loss-burst"]
     loss: Fraction = Field(
@@ -95,14 +115,18 @@ class LossBurst(Command):
         simulation.begin_burst(index, Burst(self.loss, nodes, links))
 
 
-class LossBurstOver(Command):
+class LossBurstOver(_LossCommand):
     """Ends the loss burst that is event number `burst` of the scenario. Only the schedule creates this command."""
 
     title = "End of a loss burst"
-    wording = Wording("a loss burst", "is over", "was over", "loss bursts are over")
+    wording = Wording(
+        "a loss burst",
+        "is over",
+        "was over",
+        "loss bursts are over",
+        story=("ended a loss burst", "a loss burst ended"),
+    )
     symbol, effect = "restore", "repair"
-    covered_by = ()
-    changes_loss = True
 
     do: Literal["loss-burst-over"]
     burst: int

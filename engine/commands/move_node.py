@@ -1,11 +1,13 @@
 """The command `move-node` moves a static node to a new position."""
 
+from collections.abc import Collection
 from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Target
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
@@ -16,7 +18,7 @@ class MoveNode(Command):
     """Moves a node to a new position. If links depend on a range, its links change accordingly."""
 
     title = "Move"
-    wording = Wording("{node}", "moves", "moved", "nodes move")
+    wording = Wording("{node}", "moves", "moved", "nodes move", story=("moved {who}", "{who} moved"))
     symbol, effect = "move", "change"
     covered_by = (Promise.LINK_FAILS, Promise.JOIN)
     edits_network = True
@@ -40,6 +42,12 @@ class MoveNode(Command):
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.place(self.node, self.x, self.y)
+
+    def has_target(self, simulation: World) -> bool:
+        return simulation.is_working(self.node)
+
+    def affected_state(self, simulation: World, targets: Collection[Target]) -> object:
+        return simulation.placement(simulation.network.index(self.node))
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.move_node(simulation.network.index(self.node), self.x, self.y)

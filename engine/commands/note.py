@@ -16,8 +16,9 @@ class Note(Command):
     """
 
     title = "Note"
-    wording = Wording("note:", "{text}", "{text}", "notes")
+    wording = Wording("note:", "{text}", "{text}", "notes", story=("added a note", "a note was added"))
     symbol, effect = "halt", "none"
+    in_testbed = True
 
     do: Literal["note"]
     text: Annotated[str, Text(300, shortest=1)] = Field(description="the remark, which the event log shows")

@@ -17,10 +17,17 @@ class Partition(Command):
     """Every link between these nodes and all others fails."""
 
     title = "Partition the network"
-    wording = Wording("the network", "is partitioned", "was partitioned", "cuts")
+    wording = Wording(
+        "the network",
+        "is partitioned",
+        "was partitioned",
+        "cuts",
+        story=("partitioned the network", "the network was partitioned"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("links", "fails")
     covered_by = (Promise.PARTITION,)
+    in_testbed = True
 
     do: Literal["partition"]
     nodes: NodeChoice = Field(description="the nodes on one side of the cut")
@@ -42,10 +49,17 @@ class RestoreAll(Command):
     """Every failed link carries messages again, also after a partition."""
 
     title = "Restore all links"
-    wording = Wording("every link", "works again", "worked again", "repairs of all links")
+    wording = Wording(
+        "every link",
+        "works again",
+        "worked again",
+        "repairs of all links",
+        story=("restored all links", "all links were restored"),
+    )
     symbol, effect = "restore", "repair"
     outage = Outage("links", "restores")
     covered_by = (Promise.LINK_FAILS,)
+    in_testbed = True
 
     do: Literal["restore-all"]
 

@@ -23,8 +23,11 @@ class Plant(Command):
     """A hidden fault. It acts as `fail-link` with `oneway`, as `fail-node`, or as `corrupt` of a routing table."""
 
     title = "Hide a fault"
-    wording = Wording("a fault", "is hidden", "was hidden", "faults are hidden")
+    wording = Wording(
+        "a fault", "is hidden", "was hidden", "faults are hidden", story=("hid a fault", "a fault was hidden")
+    )
     symbol, effect = "cross", "fault"
+    in_testbed = True
 
     do: Literal["plant"]
     fault: Literal["one-way-link", "silent-node", "wrong-table"] = Field(
@@ -82,8 +85,11 @@ class Guess(Command):
     """A guess at the location of the latest hidden fault. It changes nothing in the network."""
 
     title = "Guess"
-    wording = Wording("an answer", "is given", "was given", "answers are given")
+    wording = Wording(
+        "an answer", "is given", "was given", "answers are given", story=("made a guess", "a guess was made")
+    )
     symbol, effect = "halt", "none"
+    in_testbed = True
 
     do: Literal["guess"]
     where: tuple[NodeId, ...] = Field(

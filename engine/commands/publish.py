@@ -19,6 +19,8 @@ class Publish(Request):
         "publishes[ on {channel}][ {content}]",
         "published[ on {channel}][ {content}]",
         "nodes publish",
+        story=("published from {who}", "{who} published"),
+        counterexample=("{node} publishes on {subject}", "publications start"),
     )
     symbol, effect = "pub", "none"
     menu = Menu("node", "p", when="works")

@@ -17,12 +17,19 @@ class RemoveNode(Command):
     """Removes a node and its links permanently; the node cannot be switched on again."""
 
     title = "Remove"
-    wording = Wording("{node}", "is removed", "was removed", "nodes are removed")
+    wording = Wording(
+        "{node}",
+        "is removed",
+        "was removed",
+        "nodes are removed",
+        story=("removed {who}", "{who} left the network"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("nodes", "removes")
     covered_by = (Promise.NODE_FAILS,)
     edits_network = True
     menu = Menu("node", "delete")
+    in_testbed = True
 
     do: Literal["remove-node"]
     node: NodeId = Field(description="the node; not the last one of the network")

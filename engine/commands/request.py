@@ -24,6 +24,7 @@ class Request(Command):
     """A request from an application to its node, about a channel or a content. A failed node ignores requests."""
 
     service = True
+    in_testbed = True
 
     node: NodeId = Field(description="the node whose application asks")
     channel: Channel | None = Field(
@@ -87,6 +88,9 @@ class Request(Command):
         if not simulation.is_alive(simulation.network.index(self.node)):
             allowed, problem = "a node that works; switch it on first", "this node has failed"
             raise ScenarioError(f"{path}.node", self.node, allowed, problem)
+
+    def has_target(self, simulation: World) -> bool:
+        return simulation.is_working(self.node)
 
     def apply(self, simulation: World, index: int) -> None:
         """Record the request, or that a failed node ignores it. The engine passes it to its node (`engine.run.agenda`)."""

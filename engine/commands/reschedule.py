@@ -3,6 +3,7 @@
 `engine.interpreted.scheduling` explains the mechanism.
 """
 
+from collections.abc import Collection
 from math import inf
 from typing import Annotated, Literal
 
@@ -11,6 +12,7 @@ from pydantic import Field
 from engine.commands.command import Command, Wording
 from engine.commands.inject import check_message
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.outage import Target
 from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -25,6 +27,7 @@ class Reschedule(Command):
 
     covered_by = ()
     reshapes = True
+    is_indirect = True
 
     from_: NodeId = Field(alias="from", description="the node that sent the message over this hop")
     to: NodeId = Field(
@@ -57,6 +60,9 @@ class Reschedule(Command):
         registry.check_node(self.from_, f"{path}.from")
         registry.check_node(self.to, f"{path}.to")
 
+    def affected_state(self, simulation: World, targets: Collection[Target]) -> object:
+        return len(simulation.interventions.moved)
+
     def apply(self, simulation: World, index: int) -> None:
         hop = simulation.network.index(self.from_), simulation.network.index(self.to)
         simulation.reschedule(index, hop, self.message, self.nth, self.shift_s)
@@ -66,7 +72,14 @@ class DeliverMessage(Reschedule):
     """A message that is in flight or delayed arrives now."""
 
     title = "Deliver a message"
-    wording = Wording(_SUBJECT, "is delivered now", "was delivered at once", "messages are delivered now")
+    wording = Wording(
+        _SUBJECT,
+        "is delivered now",
+        "was delivered at once",
+        "messages are delivered now",
+        story=("delivered {theMessage}", "{theMessage} was delivered"),
+        counterexample=("{which} from {from} to {to} arrives first", "messages arrive in a chosen order"),
+    )
     symbol, effect = "move", "change"
 
     do: Literal["deliver-message"]
@@ -80,7 +93,14 @@ class DelayMessage(Reschedule):
     """A message that is in flight or delayed arrives `by_s` later, so that newer messages can overtake it."""
 
     title = "Delay a message"
-    wording = Wording(_SUBJECT, "is delayed by {by_s}", "was delayed by {by_s}", "messages are delayed")
+    wording = Wording(
+        _SUBJECT,
+        "is delayed by {by_s}",
+        "was delayed by {by_s}",
+        "messages are delayed",
+        story=("held {theMessage} for {by_s}", "{theMessage} was held for {by_s}"),
+        counterexample=("{which} from {from} to {to} is delayed by {by_s}", "messages are delayed"),
+    )
     symbol, effect = "halt", "fault"
 
     do: Literal["delay-message"]
@@ -95,7 +115,13 @@ class DropMessage(Reschedule):
     """A message that is in flight or delayed is lost. Its sender is not notified."""
 
     title = "Drop a message"
-    wording = Wording(_SUBJECT, "is dropped", "was dropped", "messages are dropped")
+    wording = Wording(
+        _SUBJECT,
+        "is dropped",
+        "was dropped",
+        "messages are dropped",
+        story=("dropped {theMessage}", "{theMessage} was dropped"),
+    )
     symbol, effect = "loss", "fault"
     changes_loss = True
 

@@ -15,10 +15,18 @@ class SetTimer(Command):
     """Moves the next firing of one periodic timer of a node. After that firing, the timer keeps its usual period."""
 
     title = "Set a timer"
-    wording = Wording("the {timer} timer of {node}", "is set to fire in {in_s}", "was set", "timers are set")
+    wording = Wording(
+        "the {timer} timer of {node}",
+        "is set to fire in {in_s}",
+        "was set",
+        "timers are set",
+        story=("set the {timer} timer of {who}", "the {timer} timer of {who} was set"),
+        counterexample=("the timer {timer} of {node} fires", "timers fire early"),
+    )
     symbol, effect = "halt", "change"
     covered_by = ()
     reshapes = True
+    is_indirect = True
 
     do: Literal["set-timer"]
     node: NodeId = Field(description="the node whose timer is set")
@@ -34,6 +42,9 @@ class SetTimer(Command):
             allowed = ", ".join(names) or f"another protocol; {spec.title} declares no periodic timers"
             problem = spec.nodes.wording.unknown_timer.format(title=spec.title)
             raise ScenarioError(f"{path}.timer", self.timer, allowed, problem)
+
+    def has_target(self, simulation: World) -> bool:
+        return simulation.is_working(self.node)
 
     def apply(self, simulation: World, index: int) -> None:
         timer = timer_names(simulation.spec).index(self.timer)

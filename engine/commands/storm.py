@@ -43,9 +43,16 @@ class Storm(Command):
     """
 
     title = "Fault storm"
-    wording = Wording("a storm[ at {nodes}]", "begins[, for {duration_s}]", "began", "fault storms begin")
+    wording = Wording(
+        "a storm[ at {nodes}]",
+        "begins[, for {duration_s}]",
+        "began",
+        "fault storms begin",
+        story=("started a fault storm[ at {who}]", "a fault storm began[ at {who}]"),
+    )
     symbol, effect = "storm", "fault"
     covered_by = ()  # its faults are commands of their own
+    in_testbed = True
 
     do: Literal["storm"]
     duration_s: Duration | None = Field(
@@ -139,6 +146,9 @@ class Storm(Command):
         if self.duration_s is None:
             return max(self.t, traffic_s[0]), max(self.t, *traffic_s)
         return self.t, min(self.t + self.duration_s, MAX_TIME_S)
+
+    def has_target(self, simulation: World) -> bool:
+        return bool(self.rates)
 
     def apply(self, simulation: World, index: int) -> None:
         """Do nothing, because the faults are separate commands."""

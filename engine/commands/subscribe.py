@@ -1,12 +1,13 @@
 """The commands `subscribe` and `unsubscribe` start and end a node's subscription to a channel or a content filter."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import ClassVar, Literal
 
 from pydantic import model_validator
 
 from engine.commands.command import Menu, Wording
 from engine.commands.node_registry import NodeRegistry, Subject
+from engine.commands.outage import Target
 from engine.commands.request import Request, fields_of
 from engine.commands.world import World
 from engine.core.promises import Promise
@@ -47,6 +48,8 @@ class Subscribe(_Subscription):
         "subscribes to [{channel}][{content}]",
         "subscribed to [{channel}][{content}]",
         "nodes subscribe",
+        story=("subscribed {who}[ to “{topic}”]", "{who} subscribed[ to “{topic}”]"),
+        counterexample=("{node} subscribes to {subject}", "subscriptions begin"),
     )
     symbol, effect = "sub", "change"
     covered_by = (Promise.QUIET,)
@@ -65,6 +68,8 @@ class Unsubscribe(_Subscription):
         "unsubscribes from [{channel}][{content}]",
         "unsubscribed from [{channel}][{content}]",
         "nodes unsubscribe",
+        story=("unsubscribed {who}[ from “{topic}”]", "{who} unsubscribed[ from “{topic}”]"),
+        counterexample=("{node} unsubscribes from {subject}", "subscriptions end"),
     )
     symbol, effect = "unsub", "change"
     covered_by = (Promise.QUIET,)
@@ -72,6 +77,10 @@ class Unsubscribe(_Subscription):
     on = False
 
     do: Literal["unsubscribe"]
+
+    def affected_state(self, simulation: World, targets: Collection[Target]) -> object:
+        subscribers = simulation.topics.subscribers.get(self.number(simulation), ())
+        return simulation.network.index(self.node) in subscribers
 
 
 def churn(

@@ -19,7 +19,7 @@ from engine.layers.routing import RouteTableDue
 from engine.layers.subscriptions import Subscribed
 from engine.radios.radio import Radio
 from engine.run.environment.chosen_nodes import given_sets
-from engine.run.environment.inputs import Inputs
+from engine.run.environment.inputs import Inputs, knows_places
 from engine.run.environment.interventions import Interventions
 from engine.run.environment.live_network import LiveNetwork
 from engine.run.environment.losses import Losses
@@ -30,6 +30,10 @@ if TYPE_CHECKING:
     from engine.run.environment.movement import Movement  # which needs numpy
 
 E = TypeVar("E", bound=Engine)
+
+_LOSS_DIGITS = 6
+_NO_LOSS = 5e-7
+"""The highest loss that is rounded to 0."""
 
 
 class Model(NamedTuple):
@@ -162,6 +166,55 @@ class Environment(ABC):
     def is_alive(self, v: int) -> bool:
         """Whether node v is switched on."""
         return self.sim.alive[v]
+
+    def is_working(self, node_id: str) -> bool:
+        """Whether the node with this id is switched on."""
+        return self.is_alive(self.network.index(node_id))
+
+    @property
+    def is_halted(self) -> bool:
+        """Whether a command has stopped the mobile nodes."""
+        return self.movement is not None and self.movement.stands
+
+    def link_state(self, link: Sequence[str] | None) -> object:
+        """Return what decides whether messages cross the link between these ids, or with None, any link."""
+        if link:
+            a, b = map(self.network.index, link)
+            return self._working_losses([(a, b)])
+        if not self.nodes_meet:
+            return self._working_losses(self.network.links)
+        # Mobile nodes have too many links to compare, so the settings are compared instead.
+        losses, is_alive = self.losses, self.is_alive
+        bursts = sum(
+            losses.bursts.count_above(_NO_LOSS, target)
+            for target in losses.bursts.targets
+            if not isinstance(target, int) or is_alive(target)
+        )
+        cut = sum(is_alive(v) and is_alive(w) for v, w in self.cut)
+        by_link = {way: round(loss, _LOSS_DIGITS) for way, loss in losses.by_link.items()}
+        return cut, round(losses.base, _LOSS_DIGITS), by_link, bursts
+
+    def _working_losses(self, links: Iterable[Pair]) -> dict[Pair, float]:
+        """Return the loss rate of each direction of these links that works. Mobile nodes count as being in range."""
+        network, is_alive = self.network, self.is_alive
+        return {
+            way: round(self.losses.of(*way), _LOSS_DIGITS)
+            for a, b in links
+            if is_alive(a) and is_alive(b)
+            if self.nodes_meet or (network.link(a, b) is not None and network.can_link(a, b))
+            for way in directions((a, b), oneway=False)
+            if way not in self.cut and not network.is_silent(*way)
+        }
+
+    def placement(self, v: int) -> object:
+        """Return what moving node v may change: its router, its links, and its position if the protocol reads it."""
+        network = self.network
+        position = network.position(v) if knows_places(self.spec) else None
+        return position, network.home[v], set(network.out_of_range), self.relevant_links(v)
+
+    def relevant_links(self, v: int) -> Collection[Any]:
+        """Return the links of node v that matter to the judges."""
+        return self._working_losses([(v, w) for w in self.peers(v)])
 
     def is_down_by_trace_alone(self, ways: set[Pair]) -> bool:
         """Return whether a link is down only because the recorded link trace says so, and not because of a command.

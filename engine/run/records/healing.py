@@ -17,13 +17,12 @@ from itertools import pairwise
 from math import inf
 from typing import NamedTuple
 
+from engine.commands.registry import COMMANDS
 from engine.core.declare import ProtocolSpec
 from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.recoveries import Recovery
 
-_LOSSES = ("set-loss", "loss-burst", "loss-burst-over")
-_OF_MESSAGES = ("inject", "corrupt-messages", "deliver-message", "delay-message", "drop-message")
-_INDIRECT = frozenset((*_LOSSES, *_OF_MESSAGES, "set-timer"))
+_INDIRECT = frozenset(command.name() for command in COMMANDS if command.is_indirect)
 
 
 class Healing(NamedTuple):

@@ -149,6 +149,21 @@ class Simulation(Environment):
         if self.by_use:
             self.world_changed()
 
+    def relevant_links(self, v: int) -> Collection[Any]:
+        """Where nodes select links, return only the links of node v that are good, and those that are in use."""
+        working = super().relevant_links(v)
+        if self.good is None or (up := self.overlay("neighbourhood", "up")) is None:
+            return working
+        good = self.good_links(self.good)
+        slots = [
+            (j, w, back)
+            for j, w in enumerate(self.peers(v))
+            if (v, w) in working
+            for back, peer in enumerate(self.peers(w))
+            if peer == v
+        ]
+        return [{w for j, w, back in slots if flags[v][j] and flags[w][back]} for flags in (good, up)]
+
     def judged_by_use(self) -> tuple[int, ...]:
         """Count the wrong variables like `judged`, but without the good links that are still unused."""
         good = self.good

@@ -1,10 +1,10 @@
 """Puts commands and times into the words of an explanation."""
 
-import re
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
-from engine.commands.command import ANY, Command
+from engine.commands.command import ANY, Command, filled
 from engine.documents.content import in_words
 from engine.documents.wording import all_called, plural
 from engine.run.run import Run
@@ -55,14 +55,7 @@ class CommandWords:
 
     def _filled(self, command: Command, template: str) -> str:
         """Return a part of a command's wording with the values of its fields."""
-
-        def optional(part: re.Match[str]) -> str:
-            """Keep a part in brackets if all its fields have values."""
-            keys = re.findall(r"\{(\w+)\}", part[1])
-            return part[1] if all(self._value(command, key) for key in keys) else ""
-
-        text = re.sub(r"\[(.*?)\]", optional, template)
-        return re.sub(r"\{(\w+)\}", lambda field: self._value(command, field[1]), text)
+        return filled(template, partial(self._value, command))
 
     def _link(self, command: Command) -> str:
         """Return the words for a command's link."""

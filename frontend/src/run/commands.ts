@@ -1,10 +1,10 @@
 /** Words commands for the web UI, from their declarations in engine/commands. */
 import type { Glyph } from './symbols'
 import { isAmbiguous, nameList, ordinal } from '../util/format'
-import { COMMANDS as DECLARED } from '../wire/commands.gen'
+import { COMMANDS as DECLARED, type NodesByRole } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from './model'
-import type { CommandName, NodeChoice, NodesByRole, ScenarioEvent } from './scenario'
+import type { CommandName, NodeChoice, ScenarioEvent } from './scenario'
 import { inWords } from './topics'
 
 export interface Declaration {
@@ -17,6 +17,8 @@ export interface Declaration {
   many: string
   /** `present` and `past` for a subject that is a list of nodes. */
   plural?: readonly [string, string]
+  /** The story's clauses: what follows "you", and the clause for a command of the scenario. */
+  story: readonly [own: string, scripted: string]
   symbol: Glyph
   effect: Effect
   /** Whether the protocol must have a service of this name. */
@@ -87,15 +89,16 @@ export function valueOf(event: ScenarioEvent, field: string, name: Name): string
   }
 }
 
-/** Replaces each {field} of a template by the event's value. A part in [brackets] is dropped if a value is missing. */
-function fill(template: string, event: ScenarioEvent, name: Name): string {
-  const value = (field: string): string | null => valueOf(event, field, name)
-  return template
-    .replace(/\[(.*?)\]/g, (_, part: string) =>
-      [...part.matchAll(/\{(\w+)\}/g)].every(([, field = '']) => value(field) !== null) ? part : '',
-    )
-    .replace(/\{(\w+)\}/g, (_, field: string) => value(field) ?? '')
-}
+/**
+ * Splits a template into its texts and the words for its {fields}. A part in [brackets] is dropped if one of its fields
+ * has no words; any other such field gives null.
+ */
+export const fill = <T>(template: string, wordsOf: (field: string) => T | null): (string | T | null)[] =>
+  template.split(/\[|\]/).flatMap((section, k) => {
+    const parts = section.split(/\{|\}/).map((part, i) => (i % 2 ? wordsOf(part) : part))
+    const isOptional = k % 2 === 1
+    return isOptional && parts.includes(null) ? [] : parts
+  })
 
 export interface Sentence {
   subject: string
@@ -109,11 +112,8 @@ const listedNodes = ({ nodes }: ScenarioEvent): readonly string[] => (Array.isAr
 export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
   const { subject, plural, ...singular } = COMMANDS[event.do]
   const [present, past] = (listedNodes(event).length > 1 && plural) || [singular.present, singular.past]
-  return {
-    subject: fill(subject, event, name),
-    present: fill(present, event, name),
-    past: fill(past, event, name),
-  }
+  const filled = (template: string): string => fill(template, (field) => valueOf(event, field, name)).join('')
+  return { subject: filled(subject), present: filled(present), past: filled(past) }
 }
 
 /** Describes an event in the present tense, such as "A – B fails". */

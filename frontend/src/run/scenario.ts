@@ -1,50 +1,14 @@
 /** Declares the parts of a scenario document that the web UI reads. The server validates the document. */
-import type { COMMANDS } from '../wire/commands.gen'
+import type { CommandFields, COMMANDS, ShareOfNodes } from '../wire/commands.gen'
 import { RADIOS } from '../wire/radios.gen'
 
 export type CommandName = keyof typeof COMMANDS
 
 /** Which nodes: so many, a share of all, a list, or the beginning of their ids, such as "s*". */
-export type NodeChoice = number | string | { share: number } | string[]
+export type NodeChoice = number | string | ShareOfNodes | string[]
 
-export interface NodesByRole {
-  role: 'router' | 'centre' | 'failed'
-  count?: number
-}
-
-export interface ScenarioEvent {
+export interface ScenarioEvent extends CommandFields {
   do: CommandName
-  t?: number
-  node?: string
-  channel?: string
-  content?: Record<string, string | number | (string | number)[]>
-  data?: unknown
-  link?: [string, string]
-  oneway?: boolean
-  loss?: number
-  id?: string
-  x?: number
-  y?: number
-  z?: number
-  links?: string[]
-  layer?: string
-  field?: string
-  nodes?: NodeChoice | NodesByRole
-  share?: number
-  duration_s?: number
-  seed?: number
-  burst?: number
-  corruptions_per_s?: number
-  to?: string
-  from?: string
-  message?: string
-  nth?: number
-  by_s?: number
-  timer?: string
-  in_s?: number
-  text?: string
-  fault?: 'one-way-link' | 'silent-node' | 'wrong-table'
-  where?: string[]
   /** No field of a document. `Run.events` sets it if the command has changed nothing. */
   has_effect?: false
 }

@@ -1,7 +1,7 @@
 /** Groups a run's commands into deeds, such as the commands of one click, and words them as clauses in the past tense. */
-import { COMMANDS, effectOf, valueOf } from '../run/commands'
+import { COMMANDS, effectOf, fill, valueOf } from '../run/commands'
 import type { Effect } from '../run/model'
-import type { CommandName, ScenarioEvent } from '../run/scenario'
+import type { ScenarioEvent } from '../run/scenario'
 import { inWords } from '../run/topics'
 import type { OwnMark } from '../state/openPanels.svelte'
 import { capitalise, isAmbiguous, plural } from '../util/format'
@@ -20,52 +20,6 @@ export interface Deed {
   /** The viewer gave it after the viewer's latest publication. While the run is paused, the times do not show that. */
   followsPublishing?: boolean
   events: readonly [ScenarioEvent, ...ScenarioEvent[]]
-}
-
-/** What follows "you", and the clause for a command of the scenario. A part in [brackets] needs all its fields. */
-const CLAUSES: Record<CommandName, readonly [own: string, scripted: string]> = {
-  'fail-node': ['switched off {who}', '{who} failed'],
-  'restore-node': ['switched {who} on again', '{who} came back'],
-  corrupt: [
-    'corrupted [the variable “{field}” in ][the {layer} layer of ]{who}',
-    'a fault corrupted [the variable “{field}” in ][the {layer} layer of ]{who}',
-  ],
-  subscribe: ['subscribed {who}[ to “{topic}”]', '{who} subscribed[ to “{topic}”]'],
-  unsubscribe: ['unsubscribed {who}[ from “{topic}”]', '{who} unsubscribed[ from “{topic}”]'],
-  publish: ['published from {who}', '{who} published'],
-  'move-node': ['moved {who}', '{who} moved'],
-  attach: ['attached {who} to {to}', '{who} moved to {to}'],
-  'add-node': ['added {who}', '{who} joined the network'],
-  'add-link': ['added {theLink}', '{theLink} appeared'],
-  leave: ['let {who} leave', '{who} left'],
-  'remove-node': ['removed {who}', '{who} left the network'],
-  'fail-link': ['cut {link}', '{theLink} failed'],
-  'restore-link': ['restored {link}', '{theLink} came back'],
-  'remove-link': ['removed {theLink}', '{theLink} disappeared'],
-  partition: ['partitioned the network', 'the network was partitioned'],
-  'restore-all': ['restored all links', 'all links were restored'],
-  'set-loss': ['set the loss[ on {link}] to {loss}', 'the loss[ on {link}] was set to {loss}'],
-  'loss-burst': [
-    'started a burst of {loss} loss[ on {link}][ at {who}]',
-    'a burst of {loss} loss began[ on {link}][ at {who}]',
-  ],
-  'corrupt-messages': [
-    'corrupted [{share} of ]the messages in flight',
-    'a fault corrupted [{share} of ]the messages in flight',
-  ],
-  inject: ['injected a made-up {message} at {to}', 'a made-up {message} arrived at {to}'],
-  'deliver-message': ['delivered {theMessage}', '{theMessage} was delivered'],
-  'delay-message': ['held {theMessage} for {by_s}', '{theMessage} was held for {by_s}'],
-  'drop-message': ['dropped {theMessage}', '{theMessage} was dropped'],
-  'set-timer': ['set the {timer} timer of {who}', 'the {timer} timer of {who} was set'],
-  halt: ['stopped all mobile nodes', 'all mobile nodes stopped'],
-  go: ['let the mobile nodes move again', 'the mobile nodes began to move again'],
-  storm: ['started a fault storm[ at {who}]', 'a fault storm began[ at {who}]'],
-  plant: ['hid a fault', 'a fault was hidden'],
-  guess: ['made a guess', 'a guess was made'],
-  note: ['added a note', 'a note was added'],
-  'loss-burst-over': ['ended a loss burst', 'a loss burst ended'],
-  'change-links': ['changed the links', 'the links changed'],
 }
 
 /** *Restore everything that failed* switches the nodes on, and then restores the links. */
@@ -182,12 +136,9 @@ export function clauseOf(deed: Deed, name: Name, you = 'you '): Words {
   const [first] = deed.events
   const [own, scripted] = deed.events.some((event) => endsRestoring(first, event))
     ? RESTORED
-    : CLAUSES[first.do]
-  return (deed.own ? you + own : scripted).split(/\[|\]/).flatMap((section, k) => {
-    const parts = section.split(/\{|\}/).map((part, i) => (i % 2 ? fieldOf(deed, part, name) : part))
-    const isOptional = k % 2 === 1
-    return isOptional && parts.includes(null) ? [] : parts.flatMap((part) => part ?? 'some nodes')
-  })
+    : COMMANDS[first.do].story
+  const parts = fill(deed.own ? you + own : scripted, (field) => fieldOf(deed, field, name))
+  return parts.flatMap((part) => part ?? 'some nodes')
 }
 
 /** The labels of the viewer's deeds on the timeline, such as "You cut e–c". */

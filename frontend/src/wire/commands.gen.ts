@@ -12,6 +12,10 @@ export const COMMANDS = {
       "fail",
       "failed"
     ],
+    "story": [
+      "switched off {who}",
+      "{who} failed"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "outage": {
@@ -38,6 +42,10 @@ export const COMMANDS = {
     "plural": [
       "work again",
       "worked again"
+    ],
+    "story": [
+      "switched {who} on again",
+      "{who} came back"
     ],
     "symbol": "restore",
     "effect": "repair",
@@ -66,6 +74,10 @@ export const COMMANDS = {
       "are corrupted[ in their {layer} layer][ (variable “{field}”)]",
       "were corrupted[ in their {layer} layer][ (variable “{field}”)]"
     ],
+    "story": [
+      "corrupted [the variable “{field}” in ][the {layer} layer of ]{who}",
+      "a fault corrupted [the variable “{field}” in ][the {layer} layer of ]{who}"
+    ],
     "symbol": "corrupted",
     "effect": "fault",
     "fields": [
@@ -90,6 +102,10 @@ export const COMMANDS = {
     "present": "subscribes to [{channel}][{content}]",
     "past": "subscribed to [{channel}][{content}]",
     "many": "nodes subscribe",
+    "story": [
+      "subscribed {who}[ to “{topic}”]",
+      "{who} subscribed[ to “{topic}”]"
+    ],
     "symbol": "sub",
     "effect": "change",
     "service": true,
@@ -111,6 +127,10 @@ export const COMMANDS = {
     "present": "unsubscribes from [{channel}][{content}]",
     "past": "unsubscribed from [{channel}][{content}]",
     "many": "nodes unsubscribe",
+    "story": [
+      "unsubscribed {who}[ from “{topic}”]",
+      "{who} unsubscribed[ from “{topic}”]"
+    ],
     "symbol": "unsub",
     "effect": "change",
     "service": true,
@@ -132,6 +152,10 @@ export const COMMANDS = {
     "present": "publishes[ on {channel}][ {content}]",
     "past": "published[ on {channel}][ {content}]",
     "many": "nodes publish",
+    "story": [
+      "published from {who}",
+      "{who} published"
+    ],
     "symbol": "pub",
     "effect": "none",
     "service": true,
@@ -154,6 +178,10 @@ export const COMMANDS = {
     "present": "moves",
     "past": "moved",
     "many": "nodes move",
+    "story": [
+      "moved {who}",
+      "{who} moved"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
@@ -174,6 +202,10 @@ export const COMMANDS = {
     "present": "moves to {to}",
     "past": "moved to {to}",
     "many": "clients move",
+    "story": [
+      "attached {who} to {to}",
+      "{who} moved to {to}"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
@@ -193,6 +225,10 @@ export const COMMANDS = {
     "present": "joins",
     "past": "joined",
     "many": "nodes join",
+    "story": [
+      "added {who}",
+      "{who} joined the network"
+    ],
     "symbol": "join",
     "effect": "change",
     "fields": [
@@ -210,6 +246,10 @@ export const COMMANDS = {
     "present": "are linked",
     "past": "were linked",
     "many": "links are added",
+    "story": [
+      "added {theLink}",
+      "{theLink} appeared"
+    ],
     "symbol": "join",
     "effect": "change",
     "outage": {
@@ -236,6 +276,10 @@ export const COMMANDS = {
       "leave",
       "left"
     ],
+    "story": [
+      "let {who} leave",
+      "{who} left"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
@@ -255,6 +299,10 @@ export const COMMANDS = {
     "present": "is removed",
     "past": "was removed",
     "many": "nodes are removed",
+    "story": [
+      "removed {who}",
+      "{who} left the network"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "outage": {
@@ -277,6 +325,10 @@ export const COMMANDS = {
     "present": "fails",
     "past": "failed",
     "many": "links fail",
+    "story": [
+      "cut {link}",
+      "{theLink} failed"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "outage": {
@@ -300,6 +352,10 @@ export const COMMANDS = {
     "present": "works again",
     "past": "worked again",
     "many": "links work again",
+    "story": [
+      "restored {link}",
+      "{theLink} came back"
+    ],
     "symbol": "restore",
     "effect": "repair",
     "outage": {
@@ -323,6 +379,10 @@ export const COMMANDS = {
     "present": "is removed",
     "past": "was removed",
     "many": "links are removed",
+    "story": [
+      "removed {theLink}",
+      "{theLink} disappeared"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "outage": {
@@ -345,6 +405,10 @@ export const COMMANDS = {
     "present": "is partitioned",
     "past": "was partitioned",
     "many": "cuts",
+    "story": [
+      "partitioned the network",
+      "the network was partitioned"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "outage": {
@@ -362,6 +426,10 @@ export const COMMANDS = {
     "present": "works again",
     "past": "worked again",
     "many": "repairs of all links",
+    "story": [
+      "restored all links",
+      "all links were restored"
+    ],
     "symbol": "restore",
     "effect": "repair",
     "outage": {
@@ -377,6 +445,10 @@ export const COMMANDS = {
     "present": "is set to {loss}",
     "past": "was set to {loss}",
     "many": "losses are set",
+    "story": [
+      "set the loss[ on {link}] to {loss}",
+      "the loss[ on {link}] was set to {loss}"
+    ],
     "symbol": "loss",
     "effect": "fault",
     "fields": [
@@ -392,6 +464,10 @@ export const COMMANDS = {
     "present": "begins, for {duration_s}",
     "past": "began",
     "many": "loss bursts begin",
+    "story": [
+      "started a burst of {loss} loss[ on {link}][ at {who}]",
+      "a burst of {loss} loss began[ on {link}][ at {who}]"
+    ],
     "symbol": "loss",
     "effect": "fault",
     "fields": [
@@ -409,6 +485,10 @@ export const COMMANDS = {
     "present": "are corrupted",
     "past": "were corrupted",
     "many": "corruptions of messages",
+    "story": [
+      "corrupted [{share} of ]the messages in flight",
+      "a fault corrupted [{share} of ]the messages in flight"
+    ],
     "symbol": "corrupted",
     "effect": "fault",
     "fields": [
@@ -422,6 +502,10 @@ export const COMMANDS = {
     "present": "arrives at {to}",
     "past": "arrived at {to}",
     "many": "made-up messages arrive",
+    "story": [
+      "injected a made-up {message} at {to}",
+      "a made-up {message} arrived at {to}"
+    ],
     "symbol": "corrupted",
     "effect": "fault",
     "fields": [
@@ -438,6 +522,10 @@ export const COMMANDS = {
     "present": "is delivered now",
     "past": "was delivered at once",
     "many": "messages are delivered now",
+    "story": [
+      "delivered {theMessage}",
+      "{theMessage} was delivered"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
@@ -454,6 +542,10 @@ export const COMMANDS = {
     "present": "is delayed by {by_s}",
     "past": "was delayed by {by_s}",
     "many": "messages are delayed",
+    "story": [
+      "held {theMessage} for {by_s}",
+      "{theMessage} was held for {by_s}"
+    ],
     "symbol": "halt",
     "effect": "fault",
     "fields": [
@@ -471,6 +563,10 @@ export const COMMANDS = {
     "present": "is dropped",
     "past": "was dropped",
     "many": "messages are dropped",
+    "story": [
+      "dropped {theMessage}",
+      "{theMessage} was dropped"
+    ],
     "symbol": "loss",
     "effect": "fault",
     "fields": [
@@ -487,6 +583,10 @@ export const COMMANDS = {
     "present": "is set to fire in {in_s}",
     "past": "was set",
     "many": "timers are set",
+    "story": [
+      "set the {timer} timer of {who}",
+      "the {timer} timer of {who} was set"
+    ],
     "symbol": "halt",
     "effect": "change",
     "fields": [
@@ -502,6 +602,10 @@ export const COMMANDS = {
     "present": "stops",
     "past": "stopped",
     "many": "stops",
+    "story": [
+      "stopped all mobile nodes",
+      "all mobile nodes stopped"
+    ],
     "symbol": "halt",
     "effect": "change",
     "fields": [],
@@ -513,6 +617,10 @@ export const COMMANDS = {
     "present": "moves again",
     "past": "moved again",
     "many": "starts",
+    "story": [
+      "let the mobile nodes move again",
+      "the mobile nodes began to move again"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [],
@@ -524,6 +632,10 @@ export const COMMANDS = {
     "present": "begins[, for {duration_s}]",
     "past": "began",
     "many": "fault storms begin",
+    "story": [
+      "started a fault storm[ at {who}]",
+      "a fault storm began[ at {who}]"
+    ],
     "symbol": "storm",
     "effect": "fault",
     "fields": [
@@ -547,6 +659,10 @@ export const COMMANDS = {
     "present": "is hidden",
     "past": "was hidden",
     "many": "faults are hidden",
+    "story": [
+      "hid a fault",
+      "a fault was hidden"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "fields": [
@@ -561,6 +677,10 @@ export const COMMANDS = {
     "present": "is given",
     "past": "was given",
     "many": "answers are given",
+    "story": [
+      "made a guess",
+      "a guess was made"
+    ],
     "symbol": "halt",
     "effect": "none",
     "fields": [
@@ -574,6 +694,10 @@ export const COMMANDS = {
     "present": "{text}",
     "past": "{text}",
     "many": "notes",
+    "story": [
+      "added a note",
+      "a note was added"
+    ],
     "symbol": "halt",
     "effect": "none",
     "fields": [
@@ -587,6 +711,10 @@ export const COMMANDS = {
     "present": "is over",
     "past": "was over",
     "many": "loss bursts are over",
+    "story": [
+      "ended a loss burst",
+      "a loss burst ended"
+    ],
     "symbol": "restore",
     "effect": "repair",
     "fields": [
@@ -600,6 +728,10 @@ export const COMMANDS = {
     "present": "change",
     "past": "changed",
     "many": "changes of links",
+    "story": [
+      "changed the links",
+      "the links changed"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
@@ -608,3 +740,58 @@ export const COMMANDS = {
     "menu": null
   }
 } as const;
+
+/** The nodes that have a role when the command runs. It does not depend on the protocol. */
+export interface NodesByRole {
+  role: 'router' | 'centre' | 'failed';
+  count?: number;
+}
+
+/** A share of the nodes to choose from, rounded to the nearest whole number, at least one. */
+export interface ShareOfNodes {
+  share: number;
+}
+
+export interface CommandFields {
+  t?: number;
+  node?: string;
+  nodes?: number | string | ShareOfNodes | NodesByRole | string[];
+  layer?: string;
+  field?: string;
+  value?: number | number[];
+  channel?: string;
+  content?: Record<string, string | number | (string | number)[]>;
+  data?: string;
+  x?: number;
+  y?: number;
+  to?: string;
+  id?: string;
+  z?: number;
+  links?: string[];
+  link?: [string, string];
+  oneway?: boolean;
+  loss?: number;
+  duration_s?: number;
+  share?: number;
+  from?: string;
+  message?: string;
+  fields?: Record<string, number | number[]>;
+  nth?: number;
+  by_s?: number;
+  timer?: string;
+  in_s?: number;
+  seed?: number;
+  link_flaps_per_s?: number;
+  crashes_per_s?: number;
+  corruptions_per_s?: number;
+  joins_per_s?: number;
+  leaves_per_s?: number;
+  churn_per_s?: number;
+  repair_s?: number;
+  repair_all?: boolean;
+  fault?: 'one-way-link' | 'silent-node' | 'wrong-table';
+  where?: string[];
+  text?: string;
+  burst?: number;
+  ratios?: ([string, string, number, number])[];
+}

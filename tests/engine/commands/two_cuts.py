@@ -21,7 +21,13 @@ class CutTwo(Command):
     """Two links fail."""
 
     title = "Cut two links"
-    wording = Wording("the network", "is partitioned", "was partitioned", "cuts")
+    wording = Wording(
+        "the network",
+        "is partitioned",
+        "was partitioned",
+        "cuts",
+        story=("cut two links", "two links failed"),
+    )
     symbol, effect = "cross", "fault"
     outage = Outage("links", "fails")
     covered_by = (Promise.PARTITION,)

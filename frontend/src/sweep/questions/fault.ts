@@ -64,10 +64,7 @@ export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] 
  * Returns whether an event is a fault storm that adds or removes nodes. Later events may name such nodes, which differ
  * between seeds.
  */
-export function reshapes(event: ScenarioEvent): boolean {
-  const { joins_per_s, leaves_per_s } = event as { joins_per_s?: number; leaves_per_s?: number }
-  return Boolean(joins_per_s || leaves_per_s)
-}
+export const reshapes = (event: ScenarioEvent): boolean => Boolean(event.joins_per_s || event.leaves_per_s)
 
 /** The latest fault of the run, or else the first fault that is still to come. */
 export function faultOf({ scenario, now, network }: Situation, protocols: readonly Protocol[]): Fault {
