@@ -2,6 +2,7 @@
 
 import gc
 import os
+import signal
 
 import pytest
 from hypothesis import HealthCheck, settings
@@ -46,3 +47,17 @@ def own_registry():
     yield
     PROTOCOLS.clear()
     PROTOCOLS.update(before)
+
+
+@pytest.fixture(autouse=True)
+def own_process_settings():
+    """Undo a test's changes to environment variables and signal handlers, which commands make for their whole process."""
+    variables = dict(os.environ)
+    names = ("SIGINT", "SIGTERM", "SIGHUP", "SIGPIPE")
+    handlers = {number: signal.getsignal(number) for number in signal.Signals if number.name in names}
+    yield
+    for name in os.environ.keys() - variables.keys():
+        del os.environ[name]
+    os.environ.update(variables.items() - os.environ.items())
+    for number, handler in handlers.items():
+        signal.signal(number, handler)
