@@ -46,7 +46,7 @@ ONLY_PICKLED = (
 )
 """The sweeps whose protocol exists only as the stored pickle."""
 QUIET = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 9}
-"""A scenario that none of the definitions affects that depend on the document."""
+"""A scenario without any of the words on which some warnings about old definitions depend."""
 
 
 def test_the_reach_of_a_stored_sweep_comes_from_all_its_rows_or_else_from_its_means(tmp_path):
@@ -146,7 +146,7 @@ def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
 
 
 def test_the_old_format_warning_names_only_affected_metrics():
-    others = ["messages", "bytes", "healed_s", "stabilised_s.ring", "publications"]
+    others = ["bytes", "legitimate_s.ring", "publications"]
     sweep = load_sweep({"version": 1, "base": QUIET})
     assert [format_warning(format_numbered(number), others, sweep) for number in (1, 2, 3)] == [None] * 3
     assert format_warning(format_numbered(3), [*others, "delay_s", "hops"], sweep).endswith(

@@ -38,21 +38,17 @@ def test_a_plug_in_on_the_ring_without_a_file_keeps_its_hash(name, released):
     assert digest_of(replace(BUILT_IN[name], name="mine"), "") == released
 
 
-@pytest.mark.parametrize("method", ["routes", "auto"])
 @pytest.mark.parametrize("shortcuts", ["all-links", "non-tree"])
-@pytest.mark.parametrize("name", ["psvr", "ringps"])
-def test_only_a_stored_sweep_that_gave_ringps_the_counts_of_psvr_warns(name, shortcuts, method):
+def test_a_stored_sweep_that_may_have_given_ringps_the_counts_of_psvr_warns(shortcuts):
     base = {
         "version": 1,
         "topology": {"kind": "line", "n": 4},
-        "protocol": {"name": name, "params": {"shortcuts": shortcuts}},
+        "protocol": {"name": "ringps", "params": {"shortcuts": shortcuts}},
         "workload": {"publishers": 1, "subscribers": 1},
         "duration_s": 60,
     }
-    sweep = load_sweep({"version": 1, "base": base, "method": method})
+    sweep = load_sweep({"version": 1, "base": base, "method": "routes"})
     metrics = ["delivery_ratio", "transmissions"]
     warning = format_warning(format_numbered(7), metrics, sweep) or ""
-    assert warning.endswith(": transmissions.") == (
-        (name, shortcuts, method) == ("ringps", "non-tree", "routes")
-    )
+    assert warning.endswith(": transmissions.") == (shortcuts == "non-tree")
     assert format_warning(format_numbered(8), metrics, sweep) is None

@@ -7,6 +7,8 @@ formats 1 to 5 no `warnings_by_kind`, formats 1 to 6 no `connected_share`, and f
 
 from dataclasses import dataclass, replace
 
+from engine.sweeps.versions import FORMAT
+
 UNRECORDED_ENGINE = "2.0.1 or older"
 """Stands for the engine version in format 1, which did not record it."""
 
@@ -14,6 +16,8 @@ UNRECORDED_ENGINE = "2.0.1 or older"
 @dataclass(frozen=True)
 class Format:
     """How a format differs from the current format, which the defaults describe."""
+
+    number: int = FORMAT
 
     # What the summary lacks. The rows or the document can give it.
     lacks_unhealed: bool = False  # its summary also names no engine version, and some wrong worst runs
@@ -29,62 +33,22 @@ class Format:
     unjudged_protocols: tuple[str, ...] = ()  # they had no judge then, so their runs have no healing time
     warning_column: str = "format_warning"  # where the CSV export of rows warns about old definitions
 
-    # The old definitions, which `definition_warnings` explains. Only simulating the sweep again corrects them.
-    counts_unfinished_as_lost: bool = False
-    leaves_out_unfinished: bool = False
-    heals_from_subscriptions: bool = False
-    counts_overhead_by_message_type: bool = False
-    heals_with_lower_layers: bool = False
-    counts_absent_nodes: bool = False
-    undercounts_radio_time: bool = False
-    accepts_unused_links: bool = False
-    takes_noise_for_snr: bool = False
-    counts_relapses: bool = False
-    counts_every_move: bool = False
-    routes_ringps_as_psvr: bool = False
-    counts_from_last_command: bool = False
-    ends_load_with_run: bool = False
-    counts_queued_messages: bool = False
-
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_9 = replace(CURRENT)
-_8 = replace(
-    _9,
-    lacks_named_warnings=True,
-    counts_from_last_command=True,
-    ends_load_with_run=True,
-    has_removed_metrics=True,
-    counts_queued_messages=True,
-)
+_9 = replace(CURRENT, number=9)
+_8 = replace(_9, number=8, lacks_named_warnings=True, has_removed_metrics=True)
 _7 = replace(
-    _8,
-    lacks_metric_standings=True,
-    lacks_all_transmissions=True,
-    exports_total_energy=True,
-    counts_relapses=True,
-    counts_every_move=True,
-    routes_ringps_as_psvr=True,
+    _8, number=7, lacks_metric_standings=True, lacks_all_transmissions=True, exports_total_energy=True
 )
-_6 = replace(
-    _7,
-    lacks_total_energy=True,
-    undercounts_radio_time=True,
-    accepts_unused_links=True,
-    takes_noise_for_snr=True,
-)
-_5 = replace(
-    _6, lacks_reach=True, heals_with_lower_layers=True, counts_absent_nodes=True, takes_noise_for_snr=False
-)
-_4 = replace(
-    _5, warning_column="warnings", heals_from_subscriptions=True, counts_overhead_by_message_type=True
-)
-_3 = replace(_4, leaves_out_unfinished=True)
-_2 = replace(_3, leaves_out_unfinished=False, counts_unfinished_as_lost=True)
-_1 = replace(_2, lacks_unhealed=True, unjudged_protocols=("aodv",))
+_6 = replace(_7, number=6, lacks_total_energy=True)
+_5 = replace(_6, number=5, lacks_reach=True)
+_4 = replace(_5, number=4, warning_column="warnings")
+_3 = replace(_4, number=3)
+_2 = replace(_3, number=2)
+_1 = replace(_2, number=1, lacks_unhealed=True, unjudged_protocols=("aodv",))
 
-EARLIER = {1: _1, 2: _2, 3: _3, 4: _4, 5: _5, 6: _6, 7: _7, 8: _8, 9: _9}
+EARLIER = {record.number: record for record in (_1, _2, _3, _4, _5, _6, _7, _8, _9)}
 """The record of each earlier format, by its number."""
 _FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7, "2.7.": 8, "3.0.": 9}
 """The format that each earlier release wrote, by the beginning of its version."""

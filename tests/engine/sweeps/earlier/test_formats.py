@@ -1,8 +1,10 @@
 """Tests the records of the earlier sweep formats, and that reading a stored sweep changes none of its files."""
 
 import json
+import re
 import shutil
 import warnings
+from contextlib import nullcontext
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -87,15 +89,17 @@ def finished(path, number, engine):
     return folder
 
 
-def test_format_8_opens_as_it_was_written_and_without_a_warning(tmp_path):
+@pytest.mark.parametrize(("number", "engine", "flaw"), [(8, "2.7.0", "the last fault"), (9, "3.0.0", None)])
+def test_a_recent_format_opens_as_it_was_written(tmp_path, number, engine, flaw):
     assert "old definition of a recovery" in finished(tmp_path / "7", 7, "2.6.0").format_warning()
-    folder = finished(tmp_path / "8", 8, "2.7.0")
-    assert folder.format_warning() is None
+    folder = finished(tmp_path / "old", number, engine)
+    assert re.findall(r"old definition of (.*?)\.", folder.format_warning() or "") == ([flaw] if flaw else [])
     assert folder.sweep().metrics == METRICS
-    assert json.loads(folders.read_summary(tmp_path, "8")).items() >= folder.read_summary().items()
-    (tmp_path / "8.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "8", "parquet")))
-    for name in ("8", "8.parquet"):
-        assert read_sweep(tmp_path / name).metrics == list(METRICS)  # a warning would fail the test
+    assert json.loads(folders.read_summary(tmp_path, "old")).items() >= folder.read_summary().items()
+    (tmp_path / "old.parquet").write_bytes(b"".join(exports.export_rows(tmp_path, "old", "parquet")))
+    for name in ("old", "old.parquet"):
+        with pytest.warns(UserWarning, match=flaw) if flaw else nullcontext():
+            assert read_sweep(tmp_path / name).metrics == list(METRICS)
 
 
 @pytest.mark.parametrize("engine", ["2.7.0", ENGINE_VERSION], ids=["released", "pre-release"])
