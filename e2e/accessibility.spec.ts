@@ -138,9 +138,10 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   },
 }
 
+test.use({ reducedMotion: 'reduce' })
+
 test('axe finds no accessibility violation in any view @slow @covers:accessibility', async ({ page }) => {
   test.slow()
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.publications.some((p) => p.delivered === 3), 60_000)
@@ -158,7 +159,6 @@ test('axe finds no accessibility violation in any view @slow @covers:accessibili
 test('axe finds no accessibility violation in the result and the form of a sweep @slow @covers:accessibility', async ({
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(`/sweep/${RELEASED_SWEEP}`)
   await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
   await page.getByRole('button', { name: '2 protocols' }).click()
@@ -169,7 +169,7 @@ test('axe finds no accessibility violation in the result and the form of a sweep
   expect(await violations(page)).toEqual([])
 })
 
-test('axe finds no accessibility violation in the preview of a file @slow', async ({ page }) => {
+test('axe finds no accessibility violation in the preview of a file @long', async ({ page }) => {
   await openMesh(page)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()
@@ -177,11 +177,10 @@ test('axe finds no accessibility violation in the preview of a file @slow', asyn
   const buffer = Buffer.from(JSON.stringify({ nodes: ['a', 'b', 'c'], links: [...links, ...links] }))
   await page.getByTestId('file').setInputFiles({ name: 'map.json', mimeType: 'text/plain', buffer })
   await expect(page.getByTestId('network-facts')).toBeVisible()
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await checkInBothThemes(page, 'preview')
 })
 
-test('axe finds no accessibility violation on a phone @slow', async ({ page }) => {
+test('axe finds no accessibility violation on a phone @long', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openMesh(page)
   await pause(page)
@@ -205,7 +204,7 @@ test('axe finds no accessibility violation on a phone @slow', async ({ page }) =
 
 test.describe('for newcomers', () => {
   test.use({ newcomer: true })
-  test('axe finds no accessibility violation in the introduction @slow', async ({ page }) => {
+  test('axe finds no accessibility violation in the introduction @long', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()

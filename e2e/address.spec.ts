@@ -117,7 +117,7 @@ test('Back returns to the selected link, and an entry of version 2.2.0 still ope
   expect(await sessionOf(page)).toBe(own)
 })
 
-test('a run that is too large for the address survives a reload and Back @slow', async ({ page, server }) => {
+test('a run that is too large for the address survives a reload and Back @long', async ({ page, server }) => {
   const events = Array.from({ length: 4000 }, (_, k) => ({
     t: 1000 + Math.sqrt(k),
     do: 'publish',

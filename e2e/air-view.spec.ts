@@ -31,6 +31,8 @@ const HIDDEN = {
 }
 const COLLISION = /C cannot hear A sending.*At B, their signals differ by 1\.8\sdB.*6\sdB stronger/s
 
+test.use({ reducedMotion: 'reduce' })
+
 test('the air view and the card of Why? explain a collision of hidden terminals @slow @covers:views', async ({
   page,
 }) => {

@@ -26,7 +26,7 @@ async function belowRing(page: Page): Promise<[number, number]> {
   return [x, y + r + 14]
 }
 
-test('arcs explain the copies of a publication, and the cause of a duplicate @slow', async ({ page }) => {
+test('arcs explain the copies of a publication, and the cause of a duplicate @long', async ({ page }) => {
   await openSession(page, TWICE)
   await stepTo(page, 33)
   await caughtUp(page)

@@ -39,6 +39,8 @@ const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question
 const outage = (page: Page): Locator => page.getByTestId('reconnecting')
 const comeOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatchEvent(new Event('online')))
 
+test.use({ reducedMotion: 'reduce' })
+
 test('no vote is lost silently or counts twice, whatever fails @slow @covers:classroom', async ({
   page,
   context,
@@ -184,7 +186,7 @@ test('no vote is lost silently or counts twice, whatever fails @slow @covers:cla
   expect(errors).toEqual([])
 })
 
-test('a phone that misses a whole poll is told, and carries on where it was @slow', async ({
+test('a phone that misses a whole poll is told, and carries on where it was @long', async ({
   page,
   context,
   ownServer,
@@ -279,7 +281,7 @@ test('a phone that misses a whole poll is told, and carries on where it was @slo
   })
 })
 
-test('a viewer whose later script hangs or fails sees the run, votes, and is told @slow', async ({
+test('a viewer whose later script hangs or fails sees the run, votes, and is told @long', async ({
   page,
   context,
   ownServer,
@@ -507,7 +509,7 @@ test('the class stays with a presenter who reloads, or whose connection fails @s
   })
 })
 
-test('refused WebSockets are named, and a very slow link is not cut @slow', async ({
+test('refused WebSockets are named, and a very slow link is not cut @long', async ({
   page,
   ownServer,
   wifi,
@@ -547,7 +549,7 @@ test('refused WebSockets are named, and a very slow link is not cut @slow', asyn
   })
 })
 
-test('the progress of a sweep says when its connection is silent, and recovers @slow', async ({
+test('the progress of a sweep says when its connection is silent, and recovers @long', async ({
   page,
   ownServer,
 }) => {

@@ -149,7 +149,7 @@ test('a card opens in the heading of the map, and Details opens the drawer @slow
   })
 })
 
-test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ page }) => {
+test('a click on a message offers Drop, Hold and Deliver now @long', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' }) // a message then waits in the middle of its link
   await openSession(page, LINE)
   await timeButton(page, 'One message forward').click()

@@ -2,17 +2,18 @@
 import { readFileSync } from 'node:fs'
 import { test } from './fixtures.ts'
 import {
+  MESH,
   clickNode,
   expect,
-  live,
   menuItem,
   node,
   openScenario,
+  openSession,
   rested,
-  speed,
-  until,
   showDetails,
   showView,
+  speed,
+  until,
 } from './page.ts'
 
 const { scenario } = JSON.parse(
@@ -20,8 +21,7 @@ const { scenario } = JSON.parse(
 ) as { scenario: Record<string, unknown> }
 
 test('a client subscribes by attributes and changes its router @slow', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await openScenario(page, scenario)
   await clickNode(page, 'c0')
   const details = await showDetails(page)

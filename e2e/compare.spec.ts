@@ -96,7 +96,7 @@ test('a link failure applies to both compared runs, and the comparison can be sh
   await expect(friend.getByRole('button', { name: 'End comparison' })).toHaveCount(0)
 })
 
-test('each compared run explains its publications and shows the state of its nodes @slow', async ({
+test('each compared run explains its publications and shows the state of its nodes @long', async ({
   page,
 }) => {
   await openMesh(page)
@@ -197,7 +197,7 @@ const TWO_TRACKS = {
   duration_s: 600,
 }
 
-test('the second run has its own ring, events, messages and inspector @slow', async ({ page }) => {
+test('the second run has its own ring, events, messages and inspector @long', async ({ page }) => {
   await openSession(page, TWO_TRACKS)
   await play(page)
   await speed(page, 20)
@@ -272,7 +272,7 @@ const CUT_OFF = {
   duration_s: 600,
 }
 
-test('a run that cuts off subscribers is judged by all subscribers, and wins nothing @slow', async ({
+test('a run that cuts off subscribers is judged by all subscribers, and wins nothing @long', async ({
   page,
 }) => {
   await openSession(page, CUT_OFF)
@@ -302,7 +302,7 @@ const FOUR_TRACKS = {
   events: [{ t: 0, do: 'subscribe', node: '2', channel: 'news' }],
 }
 
-test('four compared runs fit the metrics table, Present mode and a phone @slow', async ({ page }) => {
+test('four compared runs fit the metrics table, Present mode and a phone @long', async ({ page }) => {
   await openSession(page, FOUR_TRACKS)
   await showView(page, 'Metrics')
   const columns = page.getByTestId('figures').getByRole('columnheader')
@@ -327,7 +327,7 @@ test('four compared runs fit the metrics table, Present mode and a phone @slow',
 test.describe(() => {
   test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
-  test('the inspector stays on its run when the server restarts @slow', async ({ page, ownServer }) => {
+  test('the inspector stays on its run when the server restarts @long', async ({ page, ownServer }) => {
     await ownServer.up()
     await openSession(page, FOUR_TRACKS, ownServer.url)
     await page.getByRole('button', { name: 'Stop comparing with PSVR' }).click()

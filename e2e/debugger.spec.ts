@@ -12,7 +12,9 @@ import {
 } from './editor.ts'
 import { test } from './fixtures.ts'
 import {
+  MESH,
   clickNode,
+  closeDrawer,
   expect,
   followLink,
   live,
@@ -20,7 +22,6 @@ import {
   newRun,
   openSession,
   showView,
-  closeDrawer,
   until,
 } from './page.ts'
 import { editPlainClass } from './plainClass.ts'
@@ -62,11 +63,12 @@ async function clickLineNumber(page: Page, text: string): Promise<void> {
   await page.mouse.click((gutter?.x ?? 0) + 24, (row?.y ?? 0) + 8)
 }
 
+test.use({ reducedMotion: 'reduce' })
+
 test('the file menu jumps to the line that sends the first PUB, and Play stops at breakpoints @slow', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await seePsvr(page)
   await goTo(page, 'Code')
   await expect(line(page, 'def on_pub(')).toBeInViewport()
@@ -134,7 +136,7 @@ test('the file menu jumps to the line that sends the first PUB, and Play stops a
   await expect(said(page)).toHaveText(/^Node e got SUB from/)
 })
 
-test('a dropped message runs no rule, and Undo returns to the latest rule @slow', async ({ page }) => {
+test('a dropped message runs no rule, and Undo returns to the latest rule @long', async ({ page }) => {
   await openSession(page, { ...LINE, radio: { kind: 'ideal', delay_s: 0.5 } })
   await goTo(page, 'Code')
   await fromFileMenu(page, 'First PUB')
@@ -173,7 +175,7 @@ test('a counterexample runs to its failure and explains it @slow @covers:views',
 test.describe('with Python', () => {
   test.use({ python: true })
 
-  test('Play, a step and Deliver run the code in the editor, and a reload offers it again @slow', async ({
+  test('Play, a step and Deliver run the code in the editor, and a reload offers it again @long', async ({
     page,
     context,
   }, info) => {

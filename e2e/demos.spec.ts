@@ -1,14 +1,13 @@
 /** Tests the prepared runs that demonstrate a protocol or break it. */
 import { test } from './fixtures.ts'
-import { expect, live, newRun, until } from './page.ts'
+import { MESH, expect, newRun, openSession, until } from './page.ts'
 import { openForm } from './palette.ts'
 import { entry, seePsvr, selectProtocol } from './setup.ts'
 
 test('Show me opens PSVR as published, and Break it makes another protocol miss a delivery @static @slow', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await seePsvr(page)
   const line = page.getByTestId('notice')
   await expect(line).toContainText('PSVR as published')

@@ -19,16 +19,21 @@ async function findAndRun(page: Page): Promise<void> {
   expect([...hosts].filter((host) => host && host !== '127.0.0.1')).toEqual([])
 }
 
-test('the web UI links to the documentation, whose pages run their protocols @static @slow', async ({
-  page,
-}) => {
-  await page.goto('/')
-  await page.getByRole('button', { name: 'Actions and search' }).click()
-  await palette(page).getByRole('button', { name: 'Help' }).click()
-  const link = page.getByRole('link', { name: 'Documentation' })
-  await page.goto(await link.evaluate((a: HTMLAnchorElement) => a.href))
-  await findAndRun(page)
-})
+for (const [host, tag] of [
+  ['a static host', '@slow'],
+  ['a server', '@long'],
+])
+  test(`the web UI on ${host} links to the documentation, whose pages run their protocols ${tag}`, async ({
+    page,
+    staticHost,
+  }) => {
+    await page.goto(host === 'a server' ? '/' : staticHost.url)
+    await page.getByRole('button', { name: 'Actions and search' }).click()
+    await palette(page).getByRole('button', { name: 'Help' }).click()
+    const link = page.getByRole('link', { name: 'Documentation' })
+    await page.goto(await link.evaluate((a: HTMLAnchorElement) => a.href))
+    await findAndRun(page)
+  })
 
 test('search and embedded runs work in documentation that is opened from the disk @slow @covers:views', async ({
   page,

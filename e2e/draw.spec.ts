@@ -117,7 +117,7 @@ test(
   },
 )
 
-test('a network is drawn by keys alone, outlasts Escape and a reload, and gets no links from a radio @slow', async ({
+test('a network is drawn by keys alone, outlasts Escape and a reload, and gets no links from a radio @long', async ({
   page,
 }) => {
   await openSession(page, {
@@ -190,7 +190,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('touch gestures draw, move and rename nodes, and delete a link @slow', async ({ page }) => {
+  test('touch gestures draw, move and rename nodes, and delete a link @long', async ({ page }) => {
     await openMesh(page)
     await conditions(page).tap()
     await page.getByRole('button', { name: 'New network' }).tap()

@@ -54,13 +54,13 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
   return path
 }
 
-test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
+test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//], reducedMotion: 'reduce' })
 
 test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow @covers:views', async ({
   page,
   context,
 }, info) => {
-  test.setTimeout(500_000) // Python starts twice
+  test.setTimeout(500_000)
   page.setDefaultTimeout(30_000)
   await test.step('Back into an edited run shows its code, also from another protocol', async () => {
     await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
@@ -167,15 +167,18 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 
   await test.step('on a phone the link shows its change, and runs only on request', async () => {
     await writeCode(page, '# my own draft')
-    await page.goto('about:blank')
-    await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(link)
-    const shared = page.getByTestId('shared-change')
+    const phone = await context.newPage()
+    for (const each of [page, phone]) await each.setViewportSize({ width: 390, height: 844 })
+    await phone.goto(link)
+    const shared = phone.getByTestId('shared-change')
     await expect(shared.locator('.cm-changedLine')).toHaveText(/if v == 11: .* # secret U\+202E$/)
     await expect(shared).toContainText('invisible characters')
-    await checkInBothThemes(page, 'a link with a change')
-    expect(page.frames()).toHaveLength(1)
-    await button(page, 'Run this code').click()
+    await checkInBothThemes(phone, 'a link with a change')
+    expect(phone.frames()).toHaveLength(1)
+    await phone.close()
+    // This page has Python already. released-link.spec.ts runs a link in a new page.
+    await page.goto(link)
+    await newRun(page, () => button(page, 'Run this code').click())
     await until(page, () => window.ringcast.verified === true, PYTHON_MS)
     await expect(page, 'a reload would offer the code again').toHaveURL(link)
     await expect(page.getByLabel('Printed by the code')).toContainText('lost')
@@ -218,7 +221,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 test.describe('without Python', () => {
   test.use({ python: false })
 
-  test('the first screen has Algorithm 2, and a change that the rule skips is pointed out @slow', async ({
+  test('the first screen has Algorithm 2, and a change that the rule skips is pointed out @long', async ({
     page,
   }) => {
     await page.setViewportSize({ width: 1440, height: 900 })

@@ -99,7 +99,7 @@ test('a removed node disappears with its links, and Undo restores them @slow', a
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('links are added and removed @slow', async ({ page }) => {
+  test('links are added and removed @long', async ({ page }) => {
     await openSession(page, MOTES)
     const tap = ({ x, y }: { x: number; y: number }): Promise<void> => page.touchscreen.tap(x, y)
     await tap(await at(page, 'a'))

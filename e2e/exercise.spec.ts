@@ -2,15 +2,15 @@
 import { readFileSync } from 'node:fs'
 import { PYTHON_MS, codeField, fileButton, fileMenu, withoutPython } from './editor.ts'
 import { test } from './fixtures.ts'
-import { expect, live, newRun, showDetails, until } from './page.ts'
+import { MESH, expect, live, newRun, openSession, showDetails, until } from './page.ts'
 import { findNode } from './palette.ts'
 import { goTo, openLesson } from './setup.ts'
 import { story, whyLink } from './story.ts'
 import { clock, layersButton, play } from './time.ts'
 
-test.use({ python: true })
+test.use({ python: true, reducedMotion: 'reduce' })
 
-test('in a lesson, Code opens the lesson’s protocol and not the draft of an exercise @slow', async ({
+test('in a lesson, Code opens the lesson’s protocol and not the draft of an exercise @long', async ({
   page,
   context,
 }) => {
@@ -28,8 +28,7 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   page,
 }) => {
   test.setTimeout(300_000)
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   const panel = await openLesson(page, 'Write flooding')
   const code = codeField(page)
   await expect(code).toContainText('Flooding on a network without cycles')
@@ -116,16 +115,15 @@ test('a student fails an exercise, looks at the failing run, and solves it @slow
   await expect(page.getByRole('listitem').filter({ hasText: 'Write flooding' })).toContainText('12 messages')
 })
 
-test('the exercise on the forwarding rule shows the ring, and the tables of a node @slow', async ({
+test('the exercise on the forwarding rule shows the ring, and the tables of a node @long', async ({
   page,
   context,
 }) => {
   await withoutPython(context)
-  await page.goto('/')
-  await live(page)
-  await page.evaluate(() =>
+  await page.addInitScript(() =>
     localStorage.setItem('ringcast.challenge.mend-the-rule.0123abcd', '{"value":9,"text":"9 messages"}'),
   )
+  await openSession(page, MESH)
   const panel = await openLesson(page, 'Fix the printed rule')
   await expect(panel).toContainText('You solved an earlier version with 9 messages.')
   await expect(fileButton(page)).toContainText('mend-the-rule.py')
@@ -152,7 +150,7 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await expect((await showDetails(page)).getByRole('table')).toBeVisible()
 })
 
-test('a draft in the declared style is checked during its run, and a reload keeps its original @slow', async ({
+test('a draft in the declared style is checked during its run, and a reload keeps its original @long', async ({
   page,
 }) => {
   test.setTimeout(400_000) // Python starts twice

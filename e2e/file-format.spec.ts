@@ -1,7 +1,7 @@
 /** Tests choosing the format and the columns of an ambiguous file. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, openCondition, openMesh, openNetworks, setupPanel } from './page.ts'
+import { MESH, expect, openCondition, openNetworks, openSession, setupPanel } from './page.ts'
 import { startButton, startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422/] })
@@ -10,7 +10,7 @@ test.use({ expectedErrors: [/422/] })
 const BOTH_SIZES = '0 10 20 1 5 30 4 2 50 9 60 3\n'
 
 async function openFile(page: Page, name: string, text: string): Promise<Locator> {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()
   await page.getByTestId('file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
@@ -38,7 +38,7 @@ test('an ambiguous file shows its first lines, and opens once its format is chos
   await expect(startButton(page)).toBeDisabled()
 })
 
-test('an ambiguous table offers several interpretations, and previews the network of each @slow', async ({
+test('an ambiguous table offers several interpretations, and previews the network of each @long', async ({
   page,
 }) => {
   const panel = await openFile(page, 'rooms.csv', 'V1,V2\nkitchen,hall\nhall,attic\nhall,porch\n')
@@ -53,7 +53,7 @@ test('an ambiguous table offers several interpretations, and previews the networ
   await expect(readings.first()).toContainText('header in line 1, source = V1, target = V2, 3 rows')
 })
 
-test('the chosen interpretation of a table sets the role of every column @slow', async ({ page }) => {
+test('the chosen interpretation of a table sets the role of every column @long', async ({ page }) => {
   const panel = await openFile(page, 'spans.csv', 'a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n')
   await panel.getByRole('button', { name: /^3 nodes and 3 links(?! over time)/ }).click()
   await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 3 links')
@@ -63,7 +63,7 @@ test('the chosen interpretation of a table sets the role of every column @slow',
 })
 
 for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', 'loss'] }))
-  test(`the column menus show that the chosen interpretation uses the column ${measure} @slow`, async ({
+  test(`the column menus show that the chosen interpretation uses the column ${measure} @long`, async ({
     page,
   }) => {
     const panel = await openFile(page, 'both.csv', 'source,target,pdr,loss\na,b,0.7,0.2\nb,c,0.6,0.1\n')
@@ -76,7 +76,7 @@ for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', '
       await expect(panel.getByRole('combobox', { name: `Column ${k + 3}` })).toHaveValue(role)
   })
 
-test('the user can assign a role to each column of a table @slow', async ({ page }) => {
+test('the user can assign a role to each column of a table @long', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()
   for (const [k, role] of ['x', 'id', 'y'].entries())
@@ -88,10 +88,10 @@ test('the user can assign a role to each column of a table @slow', async ({ page
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])
 })
 
-test('an ambiguous UTF-16 movement file offers a choice of formats, and shows import notes @slow', async ({
+test('an ambiguous UTF-16 movement file offers a choice of formats, and shows import notes @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   const panel = await openCondition(page, 'Movement')
   await panel.getByRole('button', { name: /Recorded paths/ }).click()
   const buffer = Buffer.from(`\ufeff${BOTH_SIZES}`, 'utf16le')

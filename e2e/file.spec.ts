@@ -86,7 +86,7 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
 /** Four nodes in a row, 40 m apart. A range of 90 m gives 5 links, and a LoRa radio would link all 6 pairs. */
 const ROW = 'Name,X (m),Y (m)\nGate,0,0\nBarn,40,0\nSilo,80,0\nWell,120,0\n'
 
-test('looking changes no setting, and closing the panel loses none @slow', async ({ page }) => {
+test('looking changes no setting, and closing the panel loses none @long', async ({ page }) => {
   const panel = setupPanel(page)
   const facts = page.getByTestId('network-facts')
   const changed = panel.getByRole('group', { name: 'Sections' }).getByRole('button', { name: /changed/ })
@@ -150,7 +150,7 @@ test('looking changes no setting, and closing the panel loses none @slow', async
   })
 })
 
-test('a movement file gives nodes that move, and its range can be changed first @slow', async ({ page }) => {
+test('a movement file gives nodes that move, and its range can be changed first @long', async ({ page }) => {
   const buffer = Buffer.from('0 0 0 30 50 0\n0 10 0 30 10 40\n0 20 0 30 60 0\n')
   await page.getByTestId('file').setInputFiles({ name: 'walk.movements', mimeType: 'text/plain', buffer })
   const panel = setupPanel(page)
@@ -163,7 +163,7 @@ test('a movement file gives nodes that move, and its range can be changed first 
   await expect(conditions(page)).toContainText('nodes move')
 })
 
-test('a map with link qualities can be run with its measured loss and only its largest partition @slow', async ({
+test('a map with link qualities can be run with its measured loss and only its largest partition @long', async ({
   page,
 }) => {
   const links = [

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { holdLaterScript, laterScriptArrived, watchOrder } from './laterScript.ts'
-import { ifLong } from './long.ts'
 import { MEASURING } from './measuring.ts'
 import {
   clickBetween,
@@ -21,7 +20,7 @@ import { runCommand } from './palette.ts'
 import { expectPane } from './stage.ts'
 import { sentence, story } from './story.ts'
 import { pause } from './time.ts'
-import { visibleControls, type Size } from './uncovered.ts'
+import { visibleControls } from './uncovered.ts'
 
 /** A new control on the first screen must replace another. */
 const MOST_CONTROLS = { newcomer: 4, returning: 18 }
@@ -92,7 +91,7 @@ test('the build has few scripts, and no other script needs the large script of t
 })
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`the loading screen has the background colour of the theme: ${colorScheme} @slow`, async ({
+  test(`the loading screen has the background colour of the theme: ${colorScheme} @long`, async ({
     page,
   }) => {
     await page.emulateMedia({ colorScheme })
@@ -175,32 +174,29 @@ test.describe('the first minute', () => {
     await expect(speeds).toBeVisible()
   })
 
-  test('the introduction can be skipped, also with Esc @slow', async ({ page }) => {
-    for (const leave of [
-      () => page.getByRole('button', { name: 'Skip introduction' }).click(),
-      () => page.keyboard.press('Escape'),
-    ]) {
+  for (const [way, leave] of Object.entries({
+    'its button @slow': (page: Page) => page.getByRole('button', { name: 'Skip introduction' }).click(),
+    'Esc @long': (page: Page) => page.keyboard.press('Escape'),
+  }))
+    test(`the introduction can be skipped with ${way}`, async ({ page }) => {
       await page.goto('/')
       await live(page)
       await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()
-      await newRun(page, leave)
+      await newRun(page, () => leave(page))
       await until(page, () => window.ringcast.protocol === 'psvr' && window.ringcast.playing)
       await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
       await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeHidden()
       await expectPane(page, 'both')
-      await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
-      await page.goto('about:blank')
-    }
-  })
+    })
 
-  test('a file that is dropped during the introduction opens @slow', async ({ page }) => {
+  test('a file that is dropped during the introduction opens @long', async ({ page }) => {
     await page.goto('/')
     await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()
     await dropFile(page, 'path.edges', 'a b\nb c\n')
     await expect(page.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
   })
 
-  test('the introduction offers to show the start-up of the network, which ends legitimate @slow', async ({
+  test('the introduction offers to show the start-up of the network, which ends legitimate @long', async ({
     page,
   }) => {
     await page.goto('/')
@@ -221,11 +217,12 @@ test.describe('the first minute', () => {
 
 for (const [width, height] of [
   [1440, 900],
-  ...ifLong<Size>([1280, 720], [1024, 768]),
+  [1280, 720],
+  [1024, 768],
   [844, 390],
   [390, 844],
 ] as const)
-  test(`nothing lies over the network at ${width} x ${height} @slow`, async ({ page }) => {
+  test(`nothing lies over the network at ${width} x ${height} @long`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await page.goto('/')
     await live(page)
@@ -243,7 +240,7 @@ for (const [width, height] of [
     expect(box?.height).toBeGreaterThan(height / 5)
   })
 
-test('pause stops time, and a step moves it on @slow', async ({ page }) => {
+test('pause stops time, and a step moves it on @long', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.t > 1)

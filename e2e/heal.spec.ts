@@ -18,7 +18,7 @@ import { expectHealed, status, step, story, undo, verdict } from './story.ts'
 import { pause, play } from './time.ts'
 
 test(
-  'switching a node off on the map makes layers incorrect, and they heal @slow',
+  'switching a node off on the map makes layers incorrect, and they heal @long',
   { tag: '@static' },
   async ({ page }) => {
     await page.goto('/')

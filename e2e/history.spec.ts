@@ -61,11 +61,12 @@ async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unk
 }
 
 test.use({ privateServer: true }) // the released sweep is opened from the list
+test.use({ reducedMotion: 'reduce' })
 
 test.describe('Back to Why? in another branch', () => {
   test.use({ expectedErrors: [/status of 4\d\d.*\/why/] })
 
-  test('shows the run instead if the publication was undone or replaced @slow', async ({ page }) => {
+  test('shows the run instead if the publication was undone or replaced @long', async ({ page }) => {
     await openSession(page, { ...line('A line'), events: line('').events.slice(0, 2) })
     await play(page)
     await until(page, () => window.ringcast.t > 0.5)
@@ -128,7 +129,7 @@ test('Back returns to a run as it was left, and takes the viewers along @slow', 
   await shows(viewer, second)
 })
 
-test('a run whose session the server has deleted is replayed @slow', async ({ page, server }) => {
+test('a run whose session the server has deleted is replayed @long', async ({ page, server }) => {
   await openMesh(page)
   const isAsLeft = await leaveWithFault(page, 'K')
   const first = await sessionOf(page)
@@ -140,7 +141,7 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await expect(page.getByText('It was simulated again')).toBeVisible()
 })
 
-test('a reload keeps the view and the session if the URL changes meanwhile @slow', async ({ page }) => {
+test('a reload keeps the view and the session if the URL changes meanwhile @long', async ({ page }) => {
   await openSession(page, line('A line'))
   await play(page)
   const isAsLeft = await leaveWithFault(page, '1')
@@ -158,7 +159,7 @@ test('a reload keeps the view and the session if the URL changes meanwhile @slow
   await expect(lessons).toBeVisible()
 })
 
-test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
+test('Forward returns to the draft of a sweep @long', async ({ page }) => {
   await openMesh(page)
   await openSweepPage(page)
   await page.getByRole('button', { name: 'Your own question' }).click()
@@ -171,7 +172,7 @@ test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
   await expect(seeds).toHaveValue('7')
 })
 
-test('a frame adds no entry to the history of its host page @slow', async ({ page, server }) => {
+test('a frame adds no entry to the history of its host page @long', async ({ page, server }) => {
   const host = test.info().outputPath('course.html')
   await writeFile(
     host,
@@ -193,7 +194,7 @@ test('a frame adds no entry to the history of its host page @slow', async ({ pag
 })
 
 test(
-  'Back and Forward replay the runs of a page that was reloaded @slow',
+  'Back and Forward replay the runs of a page that was reloaded @long',
   { tag: '@static' },
   async ({ page, home }) => {
     await page.goto(`${home}#lesson.publish-subscribe`)
@@ -215,13 +216,10 @@ test(
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('visits every kind of view, and finds each again by Back, Forward, jumps and reloads @slow', async ({
+  test('visits every kind of view, and finds each again by Back, Forward, jumps and reloads @long', async ({
     page,
-    ownServer,
   }) => {
     test.setTimeout(300_000)
-    await ownServer.addReleasedSweep()
-    await ownServer.up()
     const lessons = page.getByRole('complementary', { name: 'Lessons' })
     const code = page.getByTestId('editor').locator('.cm-content')
     const marks = {
@@ -276,7 +274,7 @@ test.describe('a newcomer', () => {
     }
 
     const before = await entries(page)
-    await page.goto(ownServer.url)
+    await page.goto('/')
     await arrive(/^Introduction/, ['introduction'], () =>
       expect(button(page, 'See how PSVR works')).toBeEnabled(),
     )

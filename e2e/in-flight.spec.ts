@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { codeField } from './editor.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, newRun, openSession, rested, showView, until, watcherOf } from './page.ts'
+import { MESH, clickNode, expect, newRun, openSession, rested, showView, until, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { goTo, seePsvr } from './setup.ts'
 import { sentence } from './story.ts'
@@ -76,7 +76,7 @@ test('a student holds, drops and delivers single copies, and undoes that @slow @
   await expect(rows(page)).toHaveCount(1)
 })
 
-test('the list of messages in flight is read-only for a viewer and for a compared run @slow', async ({
+test('the list of messages in flight is read-only for a viewer and for a compared run @long', async ({
   page,
 }) => {
   await pauseAtBoth(page, { ...LINE, compare: [{ radio: { kind: 'ideal', delay_s: 2 } }] })
@@ -93,7 +93,7 @@ test('the list of messages in flight is read-only for a viewer and for a compare
   await expect(rows(page).getByRole('button')).toHaveCount(0)
 })
 
-test('a radio with a shared medium shows the air view instead of the messages in flight @slow', async ({
+test('a radio with a shared medium shows the air view instead of the messages in flight @long', async ({
   page,
 }) => {
   await openSession(page, { ...LINE, radio: { kind: 'unit-disk' } })
@@ -102,9 +102,8 @@ test('a radio with a shared medium shows the air view instead of the messages in
   await expect(list(page)).not.toContainText('shared channel')
 })
 
-test('the list of messages in flight covers nothing, alone and beside the code @slow', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
+test('the list of messages in flight covers nothing, alone and beside the code @long', async ({ page }) => {
+  await openSession(page, MESH)
   await seePsvr(page)
   await runCommand(page, 'Deliver, hold or drop a message')
   await list(page).getByLabel('Which messages').selectOption('only PUB')
@@ -117,7 +116,7 @@ test('the list of messages in flight covers nothing, alone and beside the code @
   await expectUncovered(page, 'messages in flight beside the code', [[1440, 900]])
 })
 
-test('a student reorders two messages, and the checker finds the same schedule @slow', async ({ page }) => {
+test('a student reorders two messages, and the checker finds the same schedule @long', async ({ page }) => {
   await page.goto('/#lesson.out-of-order.3')
   const challenge = page.getByTestId('challenge')
   await expect(rows(page)).toHaveCount(2)
@@ -134,7 +133,7 @@ test('a student reorders two messages, and the checker finds the same schedule @
   await expect(page.getByTestId('failing-node').first()).toBeVisible()
 })
 
-test('Undo removes the warning about reordering, and a drop repaints the paused map @slow', async ({
+test('Undo removes the warning about reordering, and a drop repaints the paused map @long', async ({
   page,
 }) => {
   await page.goto('/#lesson.out-of-order.3')

@@ -1,5 +1,5 @@
 /** Tests the introduction with Enter alone: its terms, its focus, and what covers the map. It also leaves its path. */
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clickBetween, expect, live, rested, until } from './page.ts'
 import { expectPane } from './stage.ts'
@@ -98,7 +98,7 @@ for (const [width, height] of [
   [1280, 720],
   [390, 844],
 ] as const)
-  test(`Enter alone leads through the introduction, and each term is explained first, at ${width} px @slow`, async ({
+  test(`Enter alone leads through the introduction, and each term is explained first, at ${width} px @long`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height })
@@ -157,41 +157,42 @@ for (const [width, height] of [
     ).toBeVisible()
   })
 
-test('on a small phone, the visitor can switch the publisher off, and go on to the experiments or use Undo @slow', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 375, height: 640 })
-  const message = page.getByRole('complementary', { name: 'What you see' })
-  const press = (name: string): Promise<void> => message.getByRole('button', { name, exact: true }).click()
-  async function switchPublisherOff(): Promise<void> {
+test.describe('on a small phone', () => {
+  test.use({ viewport: { width: 375, height: 640 } })
+
+  const caption = (page: Page): Locator => page.getByRole('complementary', { name: 'What you see' })
+  const press = (page: Page, name: string): Promise<void> =>
+    caption(page).getByRole('button', { name, exact: true }).click()
+
+  test.beforeEach('switch the publisher off', async ({ page }) => {
     await page.goto('/')
-    await press('See how PSVR works')
-    await press('Publish')
+    await press(page, 'See how PSVR works')
+    await press(page, 'Publish')
     await expect(page.getByTestId('arcs')).toContainText('The ring shows 9 copies')
-    await press('Break something')
+    await press(page, 'Break something')
     await clickBetween(page, ['F', 'F'])
-    await expect(message).toContainText('Node F is off')
+    await expect(caption(page)).toContainText('Node F is off')
     await expect(page.locator('div.repair')).toBeInViewport({ ratio: 1 })
-  }
+  })
 
-  await switchPublisherOff()
-  await press('Publish again')
-  await expect(message).toContainText('Node F is off, so node A has published.')
-  await expect(message).toContainText('has reached 3 of 3 subscribers.')
-  await press('Run the paper’s experiments')
-  await expect(page.locator('main.sweep')).toBeVisible()
-  await page.goBack()
-  await expect(page.locator('main.sweep')).toBeHidden()
-  await expect(page).toHaveURL(/#s1\./)
-  await until(page, () => window.ringcast.node('F')?.alive === false)
-  await expect(message).toBeHidden()
+  test('the visitor can switch the publisher off, and go on to the experiments @slow', async ({ page }) => {
+    await press(page, 'Publish again')
+    await expect(caption(page)).toContainText('Node F is off, so node A has published.')
+    await expect(caption(page)).toContainText('has reached 3 of 3 subscribers.')
+    await press(page, 'Run the paper’s experiments')
+    await expect(page.locator('main.sweep')).toBeVisible()
+    await page.goBack()
+    await expect(page.locator('main.sweep')).toBeHidden()
+    await expect(page).toHaveURL(/#s1\./)
+    await until(page, () => window.ringcast.node('F')?.alive === false)
+    await expect(caption(page)).toBeHidden()
+  })
 
-  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
-  await page.goto('about:blank')
-  await switchPublisherOff()
-  await page.keyboard.press('u')
-  await expect(message).toBeHidden()
-  await until(page, () => window.ringcast.node('F')?.alive === true)
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
+  test('Undo takes the fault back, and ends the introduction @long', async ({ page }) => {
+    await page.keyboard.press('u')
+    await expect(caption(page)).toBeHidden()
+    await until(page, () => window.ringcast.node('F')?.alive === true)
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
+  })
 })

@@ -82,7 +82,7 @@ test('the keyboard selects nodes, runs their actions and controls the time @slow
   await expect(page.getByRole('dialog', { name: 'Keys' })).toBeHidden()
 })
 
-test('a node is moved without a pointer @slow', async ({ page }) => {
+test('a node is moved without a pointer @long', async ({ page }) => {
   await openMesh(page)
   await page.locator('[data-picture=network]').focus()
   await page.keyboard.press('ArrowRight')
@@ -102,7 +102,7 @@ test('a node is moved without a pointer @slow', async ({ page }) => {
   expect(Math.hypot(to.x - from.x - 24, to.y - from.y + 40)).toBeLessThan(3)
 })
 
-test('a node is found by its name, and arrow keys announce the node that they select @slow', async ({
+test('a node is found by its name, and arrow keys announce the node that they select @long', async ({
   page,
 }) => {
   await openMesh(page)
@@ -118,7 +118,7 @@ test('a node is found by its name, and arrow keys announce the node that they se
   await expect(page.getByTestId('reached')).not.toHaveText(/^G,/)
 })
 
-test('Space pauses, also after a click on a button @slow', async ({ page }) => {
+test('Space pauses, also after a click on a button @long', async ({ page }) => {
   await openMesh(page)
   await until(page, () => window.ringcast.playing)
   await layersButton(page).click()
@@ -128,7 +128,7 @@ test('Space pauses, also after a click on a button @slow', async ({ page }) => {
   await until(page, () => window.ringcast.playing)
 })
 
-test('the focus moves on when the focused element is removed or hidden @slow', async ({ page }) => {
+test('the focus moves on when the focused element is removed or hidden @long', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
   const [map, ring] = ['network', 'overlay'].map((name) =>
@@ -159,7 +159,7 @@ test('the focus moves on when the focused element is removed or hidden @slow', a
   })
 })
 
-test('a picture that is focused during a change of pictures passes the focus to its successor @slow', async ({
+test('a picture that is focused during a change of pictures passes the focus to its successor @long', async ({
   page,
 }) => {
   // The swap cannot end until its code has loaded.

@@ -9,7 +9,7 @@ test.beforeEach(({ page }) =>
   }),
 )
 
-test('the first click in the network editor adds a node under the pointer @slow', async ({ page }) => {
+test('the first click in the network editor adds a node under the pointer @long', async ({ page }) => {
   await openMesh(page)
   await openNetworks(page)
   await page.getByRole('button', { name: 'New network' }).click()

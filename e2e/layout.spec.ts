@@ -2,8 +2,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
-  clickNode,
+  MESH,
   clickable,
+  clickNode,
   closeDrawer,
   expect,
   live,
@@ -35,13 +36,13 @@ import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
 import { openTimeline, pause, play, slider, stepTo, timeButton } from './time.ts'
 import {
-  PROJECTORS,
-  SIZES,
   coveredOrCut,
   drawingShare,
   expectUncovered,
   missing,
+  projectors,
   visibleControls,
+  windowSizes,
 } from './uncovered.ts'
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
@@ -56,8 +57,7 @@ const nodesOn = (page: Page): Promise<string> =>
 
 /** Opens Fig. 5 of the PSVR paper with its caption, and pauses after the first publication. */
 async function openFigure(page: Page): Promise<void> {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await seePsvr(page)
   await expect(page.getByTestId('notice')).toBeVisible()
   await speed(page, 10)
@@ -79,7 +79,7 @@ async function compareAll(page: Page, protocols: string[]): Promise<void> {
 
 /** Checks a view with the pictures that it shows, and then with the structure alone. */
 async function expectBothUncovered(page: Page, view: string, needs: Locator[] = []): Promise<void> {
-  await expectUncovered(page, view, SIZES, [paneSwitch(page), ...needs])
+  await expectUncovered(page, view, windowSizes(), [paneSwitch(page), ...needs])
   const usual = await page.locator('.pictures').first().getAttribute('data-pane')
   await showPane(page, 'overlay')
   await expectUncovered(page, `${view}, with the structure alone`)
@@ -94,7 +94,7 @@ async function expectPresented(page: Page, view: string, needs: Locator[]): Prom
     bar(page).getByRole('button', { name }),
   )
   await page.mouse.move(0, 0)
-  await expectUncovered(page, `Present with ${view}`, PROJECTORS, [
+  await expectUncovered(page, `Present with ${view}`, projectors(), [
     ...controls,
     page.getByRole('application'),
     ...needs,
@@ -103,7 +103,7 @@ async function expectPresented(page: Page, view: string, needs: Locator[]): Prom
 
 /** At each size, selects a node and brings up a hint. No node may move, and the actions must appear once. */
 async function expectSteady(page: Page, id: string): Promise<void> {
-  for (const [width, height] of SIZES.toReversed()) {
+  for (const [width, height] of windowSizes().toReversed()) {
     await page.setViewportSize({ width, height })
     await page.mouse.move(0, 0)
     await rested(page)
@@ -377,8 +377,7 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await openExample(page, /^A passenger/)
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 70)
@@ -413,7 +412,7 @@ test('the ring of one of four runs is legible beside the code @slow @covers:layo
   })
   await expectUncovered(page, 'four runs with the code')
   const ring = page.getByRole('application', { name: /^Virtual ring of PSVR/ })
-  for (const [width, height] of SIZES.filter(([wide]) => wide > 640)) {
+  for (const [width, height] of windowSizes().filter(([wide]) => wide > 640)) {
     await page.setViewportSize({ width, height })
     await expect
       .poll(() => ring.evaluate((one) => Math.min(one.clientWidth, one.clientHeight)))
@@ -427,7 +426,7 @@ test('the story line stays visible beside the code, and the ring stays large @sl
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Check')).toBeVisible()
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of windowSizes()) {
     await page.setViewportSize({ width, height })
     await expect(sentence(page)).toBeVisible()
   }
@@ -436,7 +435,7 @@ test('the story line stays visible beside the code, and the ring stays large @sl
   await showPane(page, 'overlay')
   await expect(page.locator('.cm-editor')).toBeVisible()
   const ring = page.getByRole('application', { name: 'Virtual ring' })
-  for (const [width, height] of SIZES) {
+  for (const [width, height] of windowSizes()) {
     await page.setViewportSize({ width, height })
     await rested(page)
     await expect
@@ -451,7 +450,7 @@ test('nothing is covered in a lesson, also with its code @slow @covers:layout', 
   await expectSteady(page, 'B')
   await page.setViewportSize({ width: 1440, height: 900 })
   await clickNode(page, 'B')
-  await expectUncovered(page, 'a lesson with a selected node', SIZES, [button(page, 'Run it')])
+  await expectUncovered(page, 'a lesson with a selected node', windowSizes(), [button(page, 'Run it')])
   await expect((await showDetails(page)).getByRole('table').first()).toBeVisible()
   await expectUncovered(page, 'a lesson with the details of a node')
   await closeDrawer(page)
@@ -461,12 +460,15 @@ test('nothing is covered in a lesson, also with its code @slow @covers:layout', 
   await expect(page.getByText('Lines of clean that ran')).toBeVisible({ timeout: 60_000 })
   await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
   await expect(page.getByRole('combobox', { name: 'Step', exact: true })).toBeInViewport()
-  await expectUncovered(page, 'a lesson with code', SIZES, [button(page, 'Next'), page.locator('.cm-editor')])
+  await expectUncovered(page, 'a lesson with code', windowSizes(), [
+    button(page, 'Next'),
+    page.locator('.cm-editor'),
+  ])
   await button(page, 'Present').click()
   await expectPresented(page, 'a lesson with code', [...(await textsOf(page)), page.locator('.cm-editor')])
   await button(page, 'Exit').click()
   await runCommand(page, '10 s back')
-  await expectUncovered(page, 'the past of a lesson', SIZES, [button(page, 'Run it')])
+  await expectUncovered(page, 'the past of a lesson', windowSizes(), [button(page, 'Run it')])
 })
 
 /** The title, the paragraphs and the options that the lesson's step shows now. */
@@ -516,8 +518,7 @@ test('nothing is covered in an exercise @slow @covers:layout', async ({ page }) 
 })
 
 test('nothing is covered in the form and the result of a sweep @slow @covers:layout', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await openSweepPage(page)
   await expect(page.getByRole('region', { name: 'Ask about your run' })).toBeVisible()
   await expectUncovered(page, 'the questions of a sweep')

@@ -54,7 +54,7 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('Learn reports a missing lesson, resumes a lesson, and stays open when a run loads late @slow', async ({
+test('Learn reports a missing lesson, resumes a lesson, and stays open when a run loads late @long', async ({
   page,
 }) => {
   await page.goto('/#lesson.nonsense')

@@ -2,9 +2,21 @@
 import type { Locator } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { LESSONS } from './lessons.ts'
-import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
-import { clickNode, expect, live, menuItem, newRun, node, rested, speed, switchOff, until } from './page.ts'
+import {
+  MESH,
+  clickNode,
+  expect,
+  live,
+  menuItem,
+  newRun,
+  node,
+  openSession,
+  rested,
+  speed,
+  switchOff,
+  until,
+} from './page.ts'
 import { goToStep, openLearn, openLesson } from './setup.ts'
 import { story } from './story.ts'
 import { slider, timeButton } from './time.ts'
@@ -22,16 +34,14 @@ async function run(panel: Locator): Promise<void> {
   await expect(next).toBeVisible({ timeout: 60_000 })
 }
 
-/** The other lessons repeat the same steps with other data. */
-const CHOSEN = LONG ? LESSONS : ['publish-subscribe', 'shortcuts', 'side-by-side', 'walking-away']
-
 test.describe('lessons', () => {
   test.setTimeout(300_000)
 
-  for (const name of CHOSEN)
+  for (const name of LESSONS)
     test(
-      `the lesson ${name} can be completed, and its solution solves the challenge @slow`,
-      { tag: name === 'shortcuts' ? '@static' : [] },
+      `the lesson ${name} can be completed, and its solution solves the challenge`,
+      // The other lessons repeat the same steps with other data.
+      { tag: name === 'publish-subscribe' ? ['@slow', '@static'] : '@long' },
       async ({ page }) => {
         const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
         await page.goto(`/#lesson.${name}`)
@@ -68,15 +78,14 @@ test.describe('lessons', () => {
     )
 
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {
-    await page.goto('/')
-    await live(page)
     const card = page.getByRole('listitem').getByRole('listitem').filter({ hasText: 'Publish and subscribe' })
     const earlier = [
       'ringcast.challenge.publish-subscribe.0123abcd',
       '{"value":2,"text":"2 faults"}',
     ] as const
     await test.step('the card says that an earlier version was solved', async () => {
-      await page.evaluate(([key, result]) => localStorage.setItem(key, result), earlier)
+      await page.addInitScript(([key, result]) => localStorage.setItem(key, result), earlier)
+      await openSession(page, MESH)
       await openLearn(page)
       await expect(card).toContainText('Earlier version solved')
       await expect(page.getByText('Earlier version solved')).toHaveCount(1)
@@ -127,7 +136,7 @@ test.describe('lessons', () => {
     })
   })
 
-  test('the verdict follows the run through undo, rewinding and reloads @slow', async ({ page, context }) => {
+  test('the verdict follows the run through undo, rewinding and reloads @long', async ({ page, context }) => {
     const challenge = page.getByTestId('challenge')
     const verdict = challenge.getByRole('status').first()
     async function attempt(failed: string): Promise<void> {
@@ -185,7 +194,7 @@ test.describe('lessons', () => {
     })
   })
 
-  test('moving a hidden terminal solves its challenge, by mouse and by keyboard @slow', async ({ page }) => {
+  test('moving a hidden terminal solves its challenge, by mouse and by keyboard @long', async ({ page }) => {
     await page.goto('/#lesson.hidden-terminals.3')
     const challenge = page.getByTestId('challenge')
     const runIt = challenge.getByRole('button', { name: 'Run it' })
@@ -228,7 +237,7 @@ test.describe('lessons', () => {
     await publish()
   })
 
-  test('on a phone, a failing attempt is refused and can be tried again @slow', async ({ page }) => {
+  test('on a phone, a failing attempt is refused and can be tried again @long', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto('/#lesson.publish-subscribe.4')
     const challenge = page.getByTestId('challenge')

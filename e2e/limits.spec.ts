@@ -51,7 +51,7 @@ test('the web UI says why the server refuses its WebSocket, and connects when th
   await expect(banner).toBeHidden()
 })
 
-test('the web UI asks for the sweep key, and remembers it after a reload @slow', async ({
+test('the web UI asks for the sweep key, and remembers it after a reload @long', async ({
   page,
   ownServer,
 }) => {

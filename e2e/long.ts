@@ -1,8 +1,8 @@
-/**
- * Tells whether to repeat tests with more data: every lesson, more window sizes, and more tests on a static host.
- * tests/long/test_browser.py sets the variable.
- */
-export const LONG = process.env.E2E_LONG === '1'
+/** Lets a long test use more data than the same steps use in CI. */
+import { test } from './fixtures.ts'
 
-/** Returns these values in the long suite, and an empty list otherwise. */
-export const ifLong = <T>(...values: T[]): T[] => (LONG ? values : [])
+/** Returns these values if the running test or its project has the tag `@long`, and an empty list otherwise. */
+export function ifLong<T>(...values: T[]): T[] {
+  const { project, tags } = test.info()
+  return project.name.includes('@long') || tags.includes('@long') ? values : []
+}

@@ -1,6 +1,7 @@
 /** Tests the journey of somebody who tries a flooding rule on a LoRa mesh of their own. */
 import { test } from './fixtures.ts'
 import {
+  MESH,
   card,
   clickNode,
   conditions,
@@ -10,7 +11,7 @@ import {
   menuItem,
   newRun,
   openCondition,
-  openMesh,
+  openSession,
   setupPanel,
   showDetails,
   until,
@@ -47,10 +48,12 @@ Preferences: { "lora": { "usePreset": true, "modemPreset": "MEDIUM_FAST", "hopLi
 Primary channel URL: https://meshtastic.org/e/#hush
 `
 
-test('the count of measured links follows the antenna height, and the run has the settings of the device @slow', async ({
+test.use({ reducedMotion: 'reduce' })
+
+test('the count of measured links follows the antenna height, and the run has the settings of the device @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openCondition(page, 'Network')
   await entry(page, 'Open a file').click()
   // Windows PowerShell writes UTF-16. The route sees what leaves the browser.
@@ -86,7 +89,7 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
   page,
 }) => {
   const panel = setupPanel(page)
-  await openMesh(page)
+  await openSession(page, MESH)
 
   await test.step('choosing LoRa gives its range and air time, and offers managed flooding', async () => {
     await openCondition(page, 'Radio')

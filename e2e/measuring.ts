@@ -1,2 +1,2 @@
-/** Tells whether to enforce time limits, which needs a quiet machine: E2E_MEASURE=1 ./test e2e -- latency first-visit */
+/** Tells whether to enforce the time limits of the tests, which needs a quiet machine. */
 export const MEASURING = process.env.E2E_MEASURE === '1'

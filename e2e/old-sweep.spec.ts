@@ -7,7 +7,7 @@ import { measureBy } from './setup.ts'
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('who opens a run of a sweep gets that run, and no introduction @slow', async ({ page }) => {
+  test('who opens a run of a sweep gets that run, and no introduction @long', async ({ page }) => {
     const examples: string[] = []
     page.on('request', (request) => {
       if (request.postData()?.includes('first-visit')) examples.push(request.url())

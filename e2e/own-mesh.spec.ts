@@ -1,20 +1,21 @@
 /** Tests the journey of somebody who knows the signals of their mesh's links. */
 import { test } from './fixtures.ts'
 import {
+  MESH,
   card,
   clickBetween,
   clickNode,
   closeDrawer,
-  drawer,
-  showDetails,
   conditions,
+  drawer,
   dropFile,
   expect,
   live,
   newRun,
   openCondition,
-  openMesh,
+  openSession,
   setupPanel,
+  showDetails,
 } from './page.ts'
 import { entry, startRun } from './setup.ts'
 import { story } from './story.ts'
@@ -28,10 +29,12 @@ const NODES = Object.fromEntries(
   ]),
 )
 
+test.use({ reducedMotion: 'reduce' })
+
 test('a dropped table of signals runs on LoRa, and its cards follow another preset and a link @slow', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await test.step('a node list can lose its inactive nodes', async () => {
     await dropFile(page, 'nodes.json', JSON.stringify(NODES))
     await expect(setupPanel(page)).toContainText('may not be on the air: 1 (!3)')

@@ -128,7 +128,7 @@ test('the palette lists, finds and runs commands, and finds nodes and links @slo
   })
 })
 
-test('text that is typed while the palette loads is searched for, and triggers no shortcuts @slow', async ({
+test('text that is typed while the palette loads is searched for, and triggers no shortcuts @long', async ({
   page,
 }) => {
   const release = await holdLaterScript(page)

@@ -109,7 +109,7 @@ test(
   },
 )
 
-test('the list of all branches reaches the oldest branch, and deletes the unnamed ones @slow', async ({
+test('the list of all branches reaches the oldest branch, and deletes the unnamed ones @long', async ({
   page,
 }) => {
   await openMesh(page)
@@ -186,7 +186,7 @@ test('the command Play until pauses the run when the chosen layer breaks @slow',
   await expect(page.getByTestId('repair').getByRole('row', { name: /current step/ })).toBeVisible()
 })
 
-test('the time controls stay in place, and each press counts @slow', async ({ page }) => {
+test('the time controls stay in place, and each press counts @long', async ({ page }) => {
   const controls = page
     .getByRole('contentinfo', { name: 'Timeline' })
     .locator('button, select, [role=slider]')
@@ -253,7 +253,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
   })
 })
 
-test('the opened timeline names the layers, and has an overview only when it is zoomed @slow', async ({
+test('the opened timeline names the layers, and has an overview only when it is zoomed @long', async ({
   page,
 }) => {
   await openMesh(page)

@@ -38,7 +38,7 @@ test('on a phone a tap opens a card with the actions @slow', async ({ page }) =>
   await expect(setupPanel(page)).toBeVisible()
 })
 
-test('nothing on the phone page sticks out to the side @slow', async ({ page }) => {
+test('nothing on the phone page sticks out to the side @long', async ({ page }) => {
   await page.goto('/')
   await live(page)
   const wide = await page.evaluate(() =>
@@ -50,7 +50,7 @@ test('nothing on the phone page sticks out to the side @slow', async ({ page }) 
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
 
-test('a finger drags a client to another router, and nothing covers the corner of a lattice @slow', async ({
+test('a finger drags a client to another router, and nothing covers the corner of a lattice @long', async ({
   page,
 }) => {
   const file = new URL('../backend/examples/hash-brokers.json', import.meta.url)

@@ -78,7 +78,7 @@ test('each partition has its own ring @slow', async ({ page }) => {
   expect(await textsOf(page, 'overlay')).toEqual(expect.arrayContaining(['4 nodes', '2 nodes']))
 })
 
-test('the rendezvous node is marked in both pictures @slow', async ({ page }) => {
+test('the rendezvous node is marked in both pictures @long', async ({ page }) => {
   await openExampleFile(page, 'hash-ring', {
     events: [{ t: 0, do: 'subscribe', node: 'r2-3', channel: 'news' }],
   })

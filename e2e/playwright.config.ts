@@ -2,7 +2,6 @@
 import { defineConfig } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
 import type { PerWorker } from './fixtures.ts'
-import { LONG } from './long.ts'
 import { MEASURING } from './measuring.ts'
 
 const browser = await findBrowser()
@@ -18,19 +17,11 @@ export default defineConfig<object, PerWorker>({
   timeout: 120_000, // a busy machine is slow, not broken
   expect: { timeout: 30_000 },
   reporter: 'list',
+  // A tag in a project's name applies to all its tests. The long projects repeat tests of the first project.
   projects: [
-    { name: 'server', testIgnore: 'static-page.spec.ts' },
-    // Playwright matches tags in a project's name too. Each of these tests starts Python in the browser.
-    {
-      name: 'static host @slow',
-      grep: /@static/,
-      testIgnore: LONG
-        ? []
-        : ['demos', 'draw', 'heal', 'lessons', 'publish'].map((name) => `${name}.spec.ts`),
-      use: { withoutServer: true },
-      timeout: 300_000,
-    },
-    { name: 'static page', testMatch: 'static-page.spec.ts', timeout: 300_000 },
+    { name: 'server' },
+    { name: 'static host @long', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
+    { name: 'more window sizes @long', testMatch: ['layout.spec.ts', 'room.spec.ts'] },
   ],
   use: {
     browserName: 'chromium',

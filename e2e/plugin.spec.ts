@@ -31,7 +31,7 @@ async function serve(server: Server, delivery = '$&'): Promise<void> {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a plug-in delivers and can be compared, and a server without it names the missing file @slow', async ({
+test('a plug-in delivers and can be compared, and a server without it names the missing file @long', async ({
   page,
   ownServer,
   server,

@@ -41,7 +41,7 @@ async function drawnIn(page: Page, name: string) {
   return { top, bottom, height: bottom - top, radius: nodes[0]?.r ?? 0 }
 }
 
-test('the audience votes for a link, and the presenter cuts it @slow', async ({ page }) => {
+test('the audience votes for a link, and the presenter cuts it @long', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   await student.setViewportSize({ width: 390, height: 844 })
@@ -183,7 +183,7 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   await expect(story(student)).toBeVisible()
 })
 
-test('a poll with its votes fits the projector, and leaves the pictures their room @slow', async ({
+test('a poll with its votes fits the projector, and leaves the pictures their room @long', async ({
   page,
 }) => {
   // A window in full screen cannot be resized.

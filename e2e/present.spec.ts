@@ -56,7 +56,7 @@ test('the key T starts Present mode, with large text and a spotlight that viewer
   await expect(light).toBeHidden()
 })
 
-test('watchers see the same part of the map, until they move it @slow', async ({ page }) => {
+test('watchers see the same part of the map, until they move it @long', async ({ page }) => {
   await openMesh(page)
   const watcher = await watcherOf(page)
   const apart = async (of: Page): Promise<number> => {

@@ -9,24 +9,28 @@ for (const [name, title] of [
   ['ringps', 'RingPS'],
   ['shen', 'Shen'],
 ] as const) {
-  test(`${name} takes over the same network, its subscribers and its commands @slow`, async ({ page }) => {
-    await openMesh(page)
-    const nodes = await page.evaluate(() => window.ringcast.nodes())
-    await chooseProtocol(page, title)
-    await expect(conditions(page)).toContainText(title)
-    expect(await page.evaluate(() => window.ringcast.protocol)).toBe(name)
-    expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(nodes)
-    await speed(page, 20)
-    await legitimate(page)
-    await until(
-      page,
-      () => window.ringcast.publications.some((p) => p.expected > 0 && p.delivered === p.expected),
-      60_000,
-    )
-  })
+  test(
+    `${name} takes over the same network, its subscribers and its commands`,
+    { tag: name === 'shen' ? '@slow' : '@long' },
+    async ({ page }) => {
+      await openMesh(page)
+      const nodes = await page.evaluate(() => window.ringcast.nodes())
+      await chooseProtocol(page, title)
+      await expect(conditions(page)).toContainText(title)
+      expect(await page.evaluate(() => window.ringcast.protocol)).toBe(name)
+      expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(nodes)
+      await speed(page, 20)
+      await legitimate(page)
+      await until(
+        page,
+        () => window.ringcast.publications.some((p) => p.expected > 0 && p.delivered === p.expected),
+        60_000,
+      )
+    },
+  )
 }
 
-test('the set-up panel warns about risky parameters, and refuses invalid parameters @slow', async ({
+test('the set-up panel warns about risky parameters, and refuses invalid parameters @long', async ({
   page,
 }) => {
   await page.goto('/')

@@ -1,13 +1,13 @@
 /** Tests choosing and configuring a radio model. */
 import { test } from './fixtures.ts'
 import {
+  MESH,
   clickBetween,
   conditions,
   expect,
   live,
   newRun,
   openCondition,
-  openMesh,
   openNetworks,
   openScenario,
   openSession,
@@ -33,10 +33,10 @@ const MOTES = {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a radio that needs positions in metres shows an error, and the current run continues @slow', async ({
+test('a radio that needs positions in metres shows an error, and the current run continues @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Radio')
   await panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ }).click()
@@ -46,7 +46,7 @@ test('a radio that needs positions in metres shows an error, and the current run
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 
-test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that network connected @slow', async ({
+test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that network connected @long', async ({
   page,
 }) => {
   const leipzig = { ...MOTES, topology: { kind: 'builtin', name: 'leipzig' } }
@@ -96,7 +96,7 @@ test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that n
 test('a realistic radio gets automatic parameters, reports causes of loss, and can be undone @slow', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openScenario(page, MOTES)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('ideal')
   const panel = await openCondition(page, 'Radio')
@@ -125,10 +125,10 @@ test('a realistic radio gets automatic parameters, reports causes of loss, and c
   await until(page, () => window.ringcast.playing)
 })
 
-test('the radio form refuses a fractional number of retries, and keeps a valid setting @slow', async ({
+test('the radio form refuses a fractional number of retries, and keeps a valid setting @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
   await panel.getByLabel('Kind').selectOption('unit-disk')
@@ -143,10 +143,10 @@ test('the radio form refuses a fractional number of retries, and keeps a valid s
   await expect(panel.getByLabel(/^Retries/)).toHaveValue('1')
 })
 
-test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own defaults @slow', async ({
+test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own defaults @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
   await panel.getByLabel('Kind').selectOption('log-distance')
@@ -166,7 +166,7 @@ test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own 
   await expect(panel.getByLabel(/^Sensitivity/)).toHaveValue('-95')
 })
 
-test('the details of a link show its measured quality in both directions @slow', async ({ page }) => {
+test('the details of a link show its measured quality in both directions @long', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await pause(page)
@@ -180,10 +180,10 @@ test('the details of a link show its measured quality in both directions @slow',
   await expect(page.getByTestId('quality')).toHaveText(/^\s*(\d+ %|–) there, (\d+ %|–) back\s*$/)
 })
 
-test('a radio that is chosen but not started is kept while another section is open @slow', async ({
+test('a radio that is chosen but not started is kept while another section is open @long', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openCondition(page, 'Radio')
   await entry(page, 'Unfair scheduler').click()
   const panel = await openCondition(page, 'Traffic')

@@ -35,7 +35,7 @@ test('the run goes on after the server restarts @slow', async ({ page, ownServer
   expect(await page.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
 })
 
-test('a killed server sets the run back by a second, and says so @slow', async ({ page, ownServer }) => {
+test('a killed server sets the run back by a second, and says so @long', async ({ page, ownServer }) => {
   await ownServer.up()
   await openMesh(page, ownServer.url)
   await until(page, () => window.ringcast.t > 3)
@@ -65,7 +65,7 @@ test('a reload resumes the run @slow', async ({ page }) => {
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(1)
 })
 
-test('each tab has a run of its own @slow', async ({ page, context }) => {
+test('each tab has a run of its own @long', async ({ page, context }) => {
   await page.goto('/')
   await live(page)
   const other = await context.newPage()
@@ -77,7 +77,7 @@ test('each tab has a run of its own @slow', async ({ page, context }) => {
   expect(one).not.toBe(two)
 })
 
-test('an expired session is replaced by a new run, with a notice @slow', async ({ page }) => {
+test('an expired session is replaced by a new run, with a notice @long', async ({ page }) => {
   await page.goto('/')
   await live(page)
   // The page saves its session whenever its address changes, so the id is replaced only when the next page begins.

@@ -85,7 +85,7 @@ test('the map turns into the ring, also while paused, and can turn back midway',
   await expect(page.locator('[data-picture=overlay]')).toBeFocused()
 })
 
-test('the table of a failed node is not judged @slow', async ({ page }) => {
+test('the table of a failed node is not judged @long', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openFigure(page)
   await findNode(page, 'r')
@@ -98,7 +98,7 @@ test('the table of a failed node is not judged @slow', async ({ page }) => {
   await expect(inspector.locator('tr.bad, .stale')).toHaveCount(0)
 })
 
-test('the accessible description of a structure without a size begins with a word @slow', async ({
+test('the accessible description of a structure without a size begins with a word @long', async ({
   page,
 }) => {
   await openSession(page, {
@@ -201,7 +201,7 @@ test('nodes and links are failed and restored on the ring @slow @covers:views', 
   })
 })
 
-test('a structure can be saved at the moment at which the network changes @slow', async ({ page }) => {
+test('a structure can be saved at the moment at which the network changes @long', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openExample(page, 'out-of-reach')
   await expect.poll(() => ids(page, 'overlay')).not.toEqual([])
@@ -223,7 +223,7 @@ test('a structure can be saved at the moment at which the network changes @slow'
   expect(after.map((picture) => picture === before)).toEqual([true, true])
 })
 
-test('every structure can be shown alone and saved as SVG, and flooding keeps its map @slow', async ({
+test('every structure can be shown alone and saved as SVG, and flooding keeps its map @long', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
@@ -243,7 +243,7 @@ test('every structure can be shown alone and saved as SVG, and flooding keeps it
   await expectPane(page, 'network')
 })
 
-test('links follow their nodes to the end of an animation, even if its last frame is late @slow', async ({
+test('links follow their nodes to the end of an animation, even if its last frame is late @long', async ({
   page,
 }) => {
   await openExample(page, 'out-of-reach')

@@ -1,6 +1,7 @@
 /** Tests that the network keeps its room, and that nothing covers it, with each panel and on each small screen. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { ifLong } from './long.ts'
 import {
   MESH,
   card,
@@ -22,7 +23,7 @@ import { coveredOrCut, drawnNetwork, missing, settled, type Size } from './uncov
 
 const PHONE: Size = [390, 844]
 const LAPTOP: Size = [1366, 650]
-const SCREENS: readonly Size[] = [[1280, 720], [1024, 768], PHONE, LAPTOP]
+const screens = (): Size[] => [...ifLong<Size>([1280, 720]), [1024, 768], PHONE, LAPTOP]
 /** Nodes of this radius have their names inside, px. */
 const NAMED = 9
 /** The story may shorten the title of a place or of a step of Why?. */
@@ -54,7 +55,7 @@ type Check = (panel: string, ...needs: Locator[]) => Promise<void>
  */
 async function roomChecks(page: Page): Promise<{ expectRoom: Check; expectSomeRoom: Check }> {
   const usual = new Map<Size, number>()
-  for (const screen of SCREENS) {
+  for (const screen of screens()) {
     await resize(page, screen)
     usual.set(screen, (await drawnNetwork(page)).height)
   }

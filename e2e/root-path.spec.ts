@@ -64,7 +64,9 @@ test.use({ expectedErrors: [/Cross-Origin-Opener-Policy header has been ignored/
 const session = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-test('links, lessons, documentation and sweeps stay below the root path @slow', async ({
+test.use({ reducedMotion: 'reduce' })
+
+test('links, lessons, documentation and sweeps stay below the root path @long', async ({
   page,
   host,
   ownServer,
@@ -133,7 +135,7 @@ test('links, lessons, documentation and sweeps stay below the root path @slow', 
   expect(page.url()).toContain(home)
 })
 
-test('below a root path, a student watches, runs a copy in the browser, and returns @slow', async ({
+test('below a root path, a student watches, runs a copy in the browser, and returns @long', async ({
   page,
   host,
   ownServer,

@@ -1,7 +1,7 @@
 /** Tests the pictures of routing entries: a new subscriber's stretch, a row of the table, and a broker's migration. */
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, newRun, openScenario, openMesh, showDetails, speed } from './page.ts'
+import { MESH, clickNode, expect, newRun, openScenario, openSession, showDetails, speed } from './page.ts'
 import { selectProtocol } from './setup.ts'
 import { sentence, status } from './story.ts'
 import { pause } from './time.ts'
@@ -16,9 +16,11 @@ const FIG_4 = {
   duration_s: 3000,
 }
 
+test.use({ reducedMotion: 'reduce' })
+
 test('the pictures show which entries a subscription and a migration change @slow', async ({ page }) => {
   await test.step('a new subscriber takes over a stretch', async () => {
-    await openMesh(page)
+    await openSession(page, MESH)
     await openScenario(page, FIG_4)
     await speed(page, 10)
     await expect(sentence(page)).toContainText('took over the positions 5 to 9 from n16')

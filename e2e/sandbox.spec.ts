@@ -265,7 +265,7 @@ async function withhold(page: Page, url: string | RegExp): Promise<() => void> {
   return () => void (missing = false)
 }
 
-test('a server without Python for the browser says so, and runs code below a root path once it has it @slow', async ({
+test('a server without Python for the browser says so, and runs code below a root path once it has it @long', async ({
   page,
   ownServer,
 }) => {
@@ -291,7 +291,7 @@ test('a server without Python for the browser says so, and runs code below a roo
 test.describe('on a static host', () => {
   test.use({ expectedErrors: [/from-edited-code|404/] })
 
-  test('a failed start is repeated, and code is confined and ended when it fills the memory @slow', async ({
+  test('a failed start is repeated, and code is confined and ended when it fills the memory @long', async ({
     page,
     staticHost,
   }) => {

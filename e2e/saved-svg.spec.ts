@@ -117,10 +117,8 @@ test('resvg draws the texts of a saved picture where the PNG has them @slow', as
   await test.step('the air view', () => expectAsInPng(page, ['A', 'B', 'sends']))
 })
 
-test('resvg draws the texts of a saved chart where the page has them @slow', async ({ page, ownServer }) => {
-  await ownServer.addReleasedSweep()
-  await ownServer.up()
-  await page.goto(`${ownServer.url}/sweep/${RELEASED_SWEEP}`)
+test('resvg draws the texts of a saved chart where the page has them @slow', async ({ page }) => {
+  await page.goto(`/sweep/${RELEASED_SWEEP}`)
   const chart = page.getByTestId('sweep-chart')
   await expect(chart).toHaveAttribute('data-dots', '6')
   await page.getByRole('button', { name: 'Export' }).click()

@@ -56,14 +56,14 @@ test('the protocol form offers the declared parameters, and refuses values out o
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
-test('another protocol keeps the chosen root @slow', async ({ page }) => {
+test('another protocol keeps the chosen root @long', async ({ page }) => {
   await seePsvr(page)
   await chooseProtocol(page, 'PSVR 2')
   await until(page, () => window.ringcast.node('a')?.depth === 3)
   expect(await page.evaluate(() => window.ringcast.node('r')?.root)).toBe(true)
 })
 
-test('the set-up panel shows the error of the server for an unknown root node @slow', async ({ page }) => {
+test('the set-up panel shows the error of the server for an unknown root node @long', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openParameters(page)
   await panel.getByLabel('Root').fill('nobody')
@@ -96,7 +96,7 @@ test('networks are generated, or taken from the catalogue with a range @slow', a
   await expect(panel.getByLabel('Radio range')).toHaveValue('5')
 })
 
-test('a run with another seed keeps the commands @slow', async ({ page }) => {
+test('a run with another seed keeps the commands @long', async ({ page }) => {
   const panel = await openCondition(page, 'Seed')
   await panel.getByRole('spinbutton', { name: 'Seed' }).fill('1234')
   await startRun(page)
@@ -104,7 +104,7 @@ test('a run with another seed keeps the commands @slow', async ({ page }) => {
   await until(page, () => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 })
 
-test('a node that is added to a range-based network is linked to the nodes in range @slow', async ({
+test('a node that is added to a range-based network is linked to the nodes in range @long', async ({
   page,
 }) => {
   await openScenario(page, {
@@ -121,7 +121,7 @@ test('a node that is added to a range-based network is linked to the nodes in ra
   await until(page, () => window.ringcast.selected === 'new-234')
 })
 
-test('a start that waits for its check can be cancelled, and starts only once @slow', async ({ page }) => {
+test('a start that waits for its check can be cancelled, and starts only once @long', async ({ page }) => {
   const checks: { n: number; answer: () => Promise<void> }[] = []
   await page.route('/api/scenarios/propose', (route) => {
     const { scenario } = route.request().postDataJSON() as { scenario: { topology: { n: number } } }
@@ -202,7 +202,7 @@ test('the changes of all sections go into one run @slow @covers:views', async ({
   })
 })
 
-test('automatic values follow later edits, and typed values stay @slow', async ({ page }) => {
+test('automatic values follow later edits, and typed values stay @long', async ({ page }) => {
   const panel = await selectProtocol(page, 'Flooding')
   const field = (name: string) => panel.locator(`#${name}`)
   const expectAutomatic = async (name: string, value: string): Promise<void> => {
@@ -268,7 +268,7 @@ test('the ideal radio of an example does not hide the losses of a measured netwo
   await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText('Automatic: As measured')
 })
 
-test('recorded paths move the nodes of the present network @slow', async ({ page }) => {
+test('recorded paths move the nodes of the present network @long', async ({ page }) => {
   const topology = { kind: 'geometric', n: 2, range_m: 50, side_m: 20 }
   await openScenario(page, { version: 1, topology, protocol: { name: 'flooding' }, duration_s: 60 })
   const panel = await openCondition(page, 'Movement')
@@ -288,7 +288,7 @@ test('recorded paths move the nodes of the present network @slow', async ({ page
   expect(await scenarioOf(page)).toMatchObject({ topology, mobility: { kind: 'trace' } })
 })
 
-test('the panel is usable on a projector and on a phone @slow', async ({ page }) => {
+test('the panel is usable on a projector and on a phone @long', async ({ page }) => {
   await pause(page)
   await runCommand(page, 'Choose a radio')
   await expect(setupPanel(page).getByRole('button', { name: /^Radio/, pressed: true })).toBeFocused()

@@ -77,7 +77,7 @@ test('a shared link replays up to its moment, shows its question, and is identic
   await expect(friend).toHaveURL(({ hash }) => hash.startsWith('#s1.') && !url.includes(hash.split('&')[0]!))
 })
 
-test('a shared moment opens on a phone @slow', async ({ page, browser, baseURL }) => {
+test('a shared moment opens on a phone @long', async ({ page, browser, baseURL }) => {
   await openMesh(page)
   await until(page, () => window.ringcast.t > 4)
   await page.getByRole('button', { name: 'Share' }).click()
@@ -117,19 +117,23 @@ test.describe('a link that cannot be opened', () => {
     ['from a newer version', '/#s9.eJyrVkrLz1eyUkpKLFKq'],
     ['unknown', '/s/0123456789abcdef'],
   ] as const) {
-    test(`${what}: shows the reason and offers an example instead @slow`, async ({ page }) => {
-      await page.goto(path)
-      const obstacle = page.getByTestId('obstacle')
-      await expect(obstacle).toContainText('This link cannot be opened')
-      await expect(obstacle.getByRole('alert')).not.toBeEmpty()
-      await obstacle.getByRole('button', { name: 'Start with an example' }).click()
-      await live(page)
-      await expect(obstacle).toBeHidden()
-    })
+    test(
+      `${what}: shows the reason and offers an example instead`,
+      { tag: what === 'truncated' ? '@slow' : '@long' },
+      async ({ page }) => {
+        await page.goto(path)
+        const obstacle = page.getByTestId('obstacle')
+        await expect(obstacle).toContainText('This link cannot be opened')
+        await expect(obstacle.getByRole('alert')).not.toBeEmpty()
+        await obstacle.getByRole('button', { name: 'Start with an example' }).click()
+        await live(page)
+        await expect(obstacle).toBeHidden()
+      },
+    )
   }
 })
 
-test('panels that open before the run wait for it, and Share warns about a loopback address @slow', async ({
+test('panels that open before the run wait for it, and Share warns about a loopback address @long', async ({
   page,
   context,
 }) => {
@@ -160,7 +164,7 @@ test('panels that open before the run wait for it, and Share warns about a loopb
   await expect(panel.getByRole('button', { name: 'QR code' })).toBeHidden()
 })
 
-test('others on the network can open the links, and copy them without a clipboard @slow', async ({
+test('others on the network can open the links, and copy them without a clipboard @long', async ({
   page,
   context,
   server,
@@ -214,7 +218,7 @@ test('a watcher sees the run, cannot act on it, can fork it, and comes back @slo
   await context.close()
 })
 
-test('a long link can be shortened, and opens the same run @slow', async ({ page, context, server }) => {
+test('a long link can be shortened, and opens the same run @long', async ({ page, context, server }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await serveClass(page, server.lanUrl)
   await openMesh(page)
@@ -284,15 +288,11 @@ test('a run is exported as SVG, PNG, a video and a citation that reproduces its 
   // Whoever follows the citation gets the same run.
   const cited = await page.getByTestId('bibtex').inputValue()
   const [, digest, until_s] = /Digest (\w{16}) at .*-\{\}-until ([\d.]+)/.exec(cited) ?? []
-  const { stdout } = spawnSync(
-    '.venv/bin/python',
-    ['-m', 'ringcast', 'run', '-', '--until', until_s ?? ''],
-    {
-      cwd: resolve(import.meta.dirname, '..'),
-      input: await saved('Scenario'),
-      encoding: 'utf8',
-    },
-  )
+  const { stdout } = spawnSync('.venv/bin/python', ['-m', 'ringcast', 'run', '-', '--until', until_s ?? ''], {
+    cwd: resolve(import.meta.dirname, '..'),
+    input: await saved('Scenario'),
+    encoding: 'utf8',
+  })
   expect((JSON.parse(stdout) as { digest: string }).digest).toBe(digest)
 })
 
@@ -335,7 +335,7 @@ test('a link from another engine version shows a warning, and can be opened anyw
   await expect(page.getByTestId('different')).toBeVisible()
 })
 
-test('a long run is downloaded as a standalone HTML file without a long request URL @slow', async ({
+test('a long run is downloaded as a standalone HTML file without a long request URL @long', async ({
   page,
   server,
 }) => {

@@ -1,11 +1,11 @@
 /** Tests that sleeping radios are usable straight from the set-up panel. */
 import { test } from './fixtures.ts'
-import { conditions, expect, newRun, openCondition, openMesh } from './page.ts'
+import { MESH, conditions, expect, newRun, openCondition, openSession } from './page.ts'
 import { entry, openSweepPage } from './setup.ts'
 import { sentence } from './story.ts'
 
 test('sleeping radios deliver after a hurried start-up, and can be swept @slow', async ({ page }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   const panel = await openCondition(page, 'Radio')
   await entry(page, 'Sleeping radios').click()
   await expect(panel.getByRole('group', { name: 'Radios' }).getByRole('heading')).toHaveCount(4)

@@ -20,7 +20,7 @@ const test = base.extend<{ wifi: FailingProxy }>({
     await wifi.dispose()
   },
 })
-test.use({ python: true })
+test.use({ python: true, reducedMotion: 'reduce' })
 
 const GUIDE = readFileSync(new URL('../docs/in-class.md', import.meta.url), 'utf8')
 const DOCUMENTED_PYTHON_MB = Number(/download Python \((\d+) MB\)/.exec(GUIDE)?.[1])

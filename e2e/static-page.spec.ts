@@ -22,6 +22,8 @@ import {
 import { expectHealed, sentence } from './story.ts'
 import { pause, play } from './time.ts'
 
+test.describe.configure({ timeout: 300_000 }) // each test starts Python in the browser
+
 const WORKBOOK = new URL('../tests/released/2.1.0/files/links.xlsx', import.meta.url)
 
 /** Pauses the run, and returns its link from the # on. */
@@ -40,7 +42,7 @@ async function opensIdentically(page: Page, url: string): Promise<void> {
   await expect(page.getByTestId('identical')).toBeVisible()
 }
 
-test('the standalone HTML file opens from the disk, keeps its run, and shares links with a server @firefox @slow', async ({
+test('the standalone HTML file opens from the disk, keeps its run, and shares links with a server @firefox @long', async ({
   page,
   context,
   server,
@@ -105,7 +107,7 @@ test('a link from a server opens in the standalone HTML file, where a fault heal
   await expectHealed(page)
 })
 
-test('a student who copies a watched run simulates the copy in the browser @slow', async ({
+test('a student who copies a watched run simulates the copy in the browser @long', async ({
   page,
   context,
   server,
@@ -126,7 +128,7 @@ test('a student who copies a watched run simulates the copy in the browser @slow
   await student.waitForFunction((id) => window.ringcast?.session === id && window.ringcast.live, session)
 })
 
-test('the standalone HTML file reads a workbook, a table in Windows-1252 and times of day @slow', async ({
+test('the standalone HTML file reads a workbook, a table in Windows-1252 and times of day @long', async ({
   page,
   staticHost,
 }) => {

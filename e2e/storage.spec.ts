@@ -29,7 +29,7 @@ function denyStorage(): void {
 
 test.beforeEach(({ context }) => context.addInitScript(denyStorage))
 
-test('without storage, a challenge is solved, and a run is resumed, given a fault and shared @static @slow', async ({
+test('without storage, a challenge is solved, and a run is resumed, given a fault and shared @static @long', async ({
   page,
 }) => {
   await page.goto('/') // a first visit

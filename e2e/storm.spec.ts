@@ -1,6 +1,7 @@
 /** Tests fault storms, bursts of loss and automatic traffic. */
 import { test } from './fixtures.ts'
 import {
+  MESH,
   conditions,
   expect,
   legitimate,
@@ -9,6 +10,7 @@ import {
   openCondition,
   openMesh,
   openScenario,
+  openSession,
   showView,
   speed,
   until,
@@ -54,7 +56,7 @@ test('a seeded fault storm logs each fault, heals, and is undone in one step @sl
   await until(page, () => !window.ringcast.commands.includes('storm'))
 })
 
-test('a burst of loss drops messages, and its end is logged @slow', async ({ page }) => {
+test('a burst of loss drops messages, and its end is logged @long', async ({ page }) => {
   await page.goto('/')
   await live(page)
   const menu = await openForm(page, 'Lose messages for a while')
@@ -66,7 +68,7 @@ test('a burst of loss drops messages, and its end is logged @slow', async ({ pag
   await expect(page.getByTestId('log').getByText('a loss burst is over')).toBeVisible()
 })
 
-test('automatic traffic shows its delivery ratio, which falls when all messages are lost @slow', async ({
+test('automatic traffic shows its delivery ratio, which falls when all messages are lost @long', async ({
   page,
 }) => {
   await openMesh(page)
@@ -104,11 +106,10 @@ test('automatic traffic shows its delivery ratio, which falls when all messages 
   await expect(conditions(page)).not.toContainText('traffic')
 })
 
-test('a small network lists its first events once, and all its nodes can subscribe @slow', async ({
+test('a small network lists its first events once, and all its nodes can subscribe @long', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
+  await openSession(page, MESH)
   await openScenario(page, {
     version: 1,
     topology: { kind: 'line', n: 2 },

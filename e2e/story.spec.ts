@@ -156,7 +156,7 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   await expect(page.getByTestId('repair')).not.toContainText(/\bnow\b/)
 })
 
-test('after an unsubscription, the story counts the old entries and their cost, beside the timers @slow', async ({
+test('after an unsubscription, the story counts the old entries and their cost, beside the timers @long', async ({
   page,
 }) => {
   const chart = page.getByTestId('repair')
@@ -181,7 +181,7 @@ test('after an unsubscription, the story counts the old entries and their cost, 
   await expect(setupPanel(page).locator(':focus')).toHaveValue('12')
 })
 
-test('after an undo and a reload, the story line still knows who gave each command @slow', async ({
+test('after an undo and a reload, the story line still knows who gave each command @long', async ({
   page,
 }) => {
   await openSession(page, { ...scenario, events: [] })

@@ -51,8 +51,17 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
   await test.step('the run opens after the missed publication, which Play replays', async () => {
     const published = Number(/at\s([\d.]+)\ss/.exec(await heading.innerText())?.[1])
     await expect.poll(seconds).toBeGreaterThan(published)
+    // The replay soon passes that time again, so the page itself notes the earliest time that it shows.
+    const earliest = await page.evaluateHandle(() => {
+      const seen = { t: Infinity }
+      new MutationObserver(() => {
+        const t = parseFloat(`${document.querySelector('[data-testid=run-clock]')?.textContent}`)
+        if (t < seen.t) seen.t = t
+      }).observe(document.body, { subtree: true, childList: true, characterData: true })
+      return seen
+    })
     await page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name: 'Play' }).click()
-    await expect.poll(seconds, { intervals: [20] }).toBeLessThanOrEqual(published)
+    await expect.poll(() => earliest.evaluate(({ t }) => t)).toBeLessThanOrEqual(published)
   })
 
   const session = await others()
@@ -122,7 +131,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
   })
 })
 
-test('the run of a dot is in sight, and the page scrolls over the chart @slow', async ({ page }) => {
+test('the run of a dot is in sight, and the page scrolls over the chart @long', async ({ page }) => {
   const [chart, stage] = [page.getByTestId('sweep-chart'), page.getByTestId('run-stage')]
   await page.setViewportSize({ width: 1024, height: 768 })
   await page.goto(`/sweep/${ID}#y=hops_per_delivery`)
@@ -146,7 +155,7 @@ test('the run of a dot is in sight, and the page scrolls over the chart @slow', 
 test.describe('a full server', () => {
   test.use({ expectedErrors: [/status of 503/] })
 
-  test('leaves the results of the chosen run, whose miss is explained later @slow', async ({ page }) => {
+  test('leaves the results of the chosen run, whose miss is explained later @long', async ({ page }) => {
     let isFull = true
     const error = { path: 'sessions', value: '', allowed: '', message: 'all 1 session slots are taken' }
     await page.route('**/api/sessions', (route) =>

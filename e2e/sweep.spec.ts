@@ -4,12 +4,14 @@ import type { Page } from '@playwright/test'
 import { violations } from './axe.ts'
 import { test as base } from './fixtures.ts'
 import {
+  MESH,
   conditions,
   expect,
   live,
   newRun,
   openNetworks,
   openScenario,
+  openSession,
   setupPanel,
   speed,
   until,
@@ -23,7 +25,7 @@ import { expectUncovered } from './uncovered.ts'
 const test = base.extend({
   server: [
     async ({}, use) => {
-      const server = await Server.start()
+      const server = await Server.start({ RINGCAST_MASTER: 'local[1]' })
       await use(server)
       await server.dispose()
       expect(server.died).toBe('')
@@ -51,15 +53,15 @@ async function ring(page: Page): Promise<{ x: number; y: number }> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
+test.use({ reducedMotion: 'reduce' })
+
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
   test('runs, draws its chart, and opens the run of a dot with the same digest @slow @covers:sweep-button', async ({
     page,
   }) => {
-    await page.goto('/')
-    await live(page)
-    await openScenario(page, SCENARIO)
+    await openSession(page, SCENARIO)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: 'Your own question' }).click()
@@ -138,10 +140,8 @@ test.describe('a sweep', () => {
   test('answers a ready question after two clicks, also after a reload @slow @covers:sweep-button', async ({
     page,
   }) => {
-    await page.goto('/')
-    await live(page)
     const events = [{ t: 0, do: 'fail-node', node: '3' }]
-    await openScenario(page, { ...SCENARIO, workload: undefined, events })
+    await openSession(page, { ...SCENARIO, workload: undefined, events })
 
     await page.getByRole('button', { name: 'Sweep' }).click()
     const questions = page.getByRole('region', { name: 'Ask about your run' }).getByRole('listitem')
@@ -289,7 +289,7 @@ test.describe('a sweep', () => {
     })
   })
 
-  test('maps the failures of single nodes, and explains the run of a node @slow', async ({ page }) => {
+  test('maps the failures of single nodes, and explains the run of a node @long', async ({ page }) => {
     const TAIL = '<b>x</b>'
     const places = { a: [0, 1], b: [1, 0], c: [1, 2], d: [2, 1], e: [3, 1], f: [4, 1] }
     const nodes = Object.entries(places).map(([id, [x, y]]) => ({ id, x, y, name: id === 'e' ? TAIL : id }))
@@ -298,9 +298,7 @@ test.describe('a sweep', () => {
     const button = (name: string) => page.getByRole('button', { name, exact: true })
     const [map, heading] = [page.getByTestId('failure-map'), page.getByTestId('sweep-run')]
     const row = (name: string) => page.getByRole('row').filter({ has: button(name) })
-    await page.goto('/')
-    await live(page)
-    await openScenario(page, { ...SCENARIO, topology: { kind: 'explicit', nodes, links }, workload })
+    await openSession(page, { ...SCENARIO, topology: { kind: 'explicit', nodes, links }, workload })
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: /runs: Which failure hurts most\?/ }).click()
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
@@ -364,7 +362,7 @@ test.describe('a sweep', () => {
     })
   })
 
-  test('shows Fig. 7 relative to a tree for each publisher after one click on its card @slow', async ({
+  test('shows Fig. 7 relative to a tree for each publisher after one click on its card @long', async ({
     page,
   }) => {
     // Three seeds instead of 100 keep the test short.
@@ -372,8 +370,7 @@ test.describe('a sweep', () => {
       const document = (await (await route.fetch()).json()) as object
       await route.fulfill({ json: { ...document, repetitions: 3 } })
     })
-    await page.goto('/')
-    await live(page)
+    await openSession(page, MESH)
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: /runs: Are PSVR’s routes longer\?/ }).click()
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
@@ -400,10 +397,8 @@ test.describe('a sweep', () => {
     })
   })
 
-  test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {
-    await page.goto('/')
-    await live(page)
-    await openScenario(page, SCENARIO)
+  test('opens a ready question in the form, and returns to the questions @long', async ({ page }) => {
+    await openSession(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
 
     await test.step('pointing at a question starts Spark, and its fault can be chosen in the sentence', async () => {
@@ -463,11 +458,10 @@ test.describe('a sweep', () => {
     })
   })
 
-  test('of an imported network gets traffic, and adjusts parameters that depend on the swept one @slow', async ({
+  test('of an imported network gets traffic, and adjusts parameters that depend on the swept one @long', async ({
     page,
   }) => {
-    await page.goto('/')
-    await live(page)
+    await openSession(page, MESH)
     await openScenario(page, { ...SCENARIO, workload: undefined })
     await openNetworks(page)
     await page.getByRole('button', { name: 'Open a file' }).click()
@@ -524,7 +518,7 @@ test.describe('a sweep', () => {
     expect(await stored()).toEqual({ ...before, repetitions: 13 })
   })
 
-  test('keeps its traffic automatic, so that a longer run gets more publications @slow', async ({ page }) => {
+  test('keeps its traffic automatic, so that a longer run gets more publications @long', async ({ page }) => {
     const workload = { publishers: ['0'], subscribers: ['2'], publications: 'periodic' }
     const field = (name: string) => page.getByRole('spinbutton', { name })
     /** Runs the form's sweep, and returns its stored scenario and the deliveries that its first run expects. */
@@ -541,9 +535,8 @@ test.describe('a sweep', () => {
         .split('\n')
       return [stored, Number(row!.split(',')[header!.split(',').indexOf('expected')])]
     }
-    await page.goto('/')
-    await live(page)
     const line = { version: 1, topology: { kind: 'line', n: 3 }, protocol: { name: 'flooding' }, workload }
+    await openSession(page, MESH)
     await openScenario(page, line)
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: 'Your own question' }).click()
@@ -558,7 +551,7 @@ test.describe('a sweep', () => {
     expect(await runFor(900)).toEqual([{ ...line, events: [], duration_s: 900 }, 86])
   })
 
-  test('is cancelled while it runs, keeps what is done, and goes on from there @slow', async ({ page }) => {
+  test('is cancelled while it runs, keeps what is done, and goes on from there @long', async ({ page }) => {
     const runs = 240 // seconds on any machine, so that it can be interrupted
     const values = [SCENARIO.topology, { kind: 'gnp', n: 12, mean_degree: 6 }]
     const axes = [{ path: 'topology', values, labels: ['Sparse', 'Random'] }]
@@ -597,10 +590,8 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('columnheader', { name: 'Random' })).toBeVisible()
   })
 
-  test('varies the networks and radios that are ticked in a list @slow', async ({ page }) => {
-    await page.goto('/')
-    await live(page)
-    await openScenario(page, SCENARIO)
+  test('varies the networks and radios that are ticked in a list @long', async ({ page }) => {
+    await openSession(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
     await page.getByRole('button', { name: 'Your own question' }).click()
     const listed = (group: string) => page.getByRole('region', { name: group }).getByRole('button')
@@ -641,7 +632,7 @@ test.describe('a sweep', () => {
 test.describe('a sweep that is not there', () => {
   test.use({ expectedErrors: [/404/] })
 
-  test('shows an error and leads back to the run @slow', async ({ page }) => {
+  test('shows an error and leads back to the run @long', async ({ page }) => {
     await page.goto('/sweep/0123456789abcdef')
     const obstacle = page.getByTestId('sweep-obstacle')
     await expect(obstacle).toContainText('no longer exists')

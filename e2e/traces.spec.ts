@@ -1,6 +1,6 @@
 /** Tests opening a recorded connectivity trace. */
 import { test } from './fixtures.ts'
-import { expect, openMesh, openNetworks } from './page.ts'
+import { MESH, expect, openNetworks, openSession } from './page.ts'
 import { startRun } from './setup.ts'
 
 /** Returns the two K7 rows of a link, one for each direction. */
@@ -17,7 +17,7 @@ const K7 =
 test('a K7 trace is opened on a chosen channel, and a link disappears from the map @slow', async ({
   page,
 }) => {
-  await openMesh(page)
+  await openSession(page, MESH)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()
   await page

@@ -13,12 +13,8 @@ import { expect } from './fixtures.ts'
 import { ifLong } from './long.ts'
 
 export type Size = readonly [width: number, height: number]
-export const SIZES: readonly Size[] = [[1440, 900], ...ifLong<Size>([1280, 720]), [1024, 768], [390, 844]]
-export const PROJECTORS: readonly Size[] = [
-  [1024, 768],
-  [1280, 720],
-  ...ifLong<Size>([1280, 800], [1920, 1080]),
-]
+export const windowSizes = (): Size[] => [[1440, 900], ...ifLong<Size>([1280, 720]), [1024, 768], [390, 844]]
+export const projectors = (): Size[] => [[1024, 768], [1280, 720], ...ifLong<Size>([1280, 800], [1920, 1080])]
 
 /* oxlint-disable unicorn/consistent-function-scoping -- the function is sent to the page, with its helpers inside it */
 function findProblems(): string[] {
@@ -327,7 +323,7 @@ export const drawnNetwork = (page: Page): Promise<{ height: number; radius: numb
 export async function expectUncovered(
   page: Page,
   view: string,
-  sizes = SIZES,
+  sizes: readonly Size[] = windowSizes(),
   needs: readonly Locator[] = [],
 ): Promise<void> {
   const before = page.viewportSize()

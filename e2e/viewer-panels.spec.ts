@@ -3,7 +3,6 @@ import type { Locator, Page } from '@playwright/test'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { test } from './fixtures.ts'
 import { LESSONS } from './lessons.ts'
-import { LONG } from './long.ts'
 import { expect, live, watcherOf } from './page.ts'
 import { textsOf } from './pictures.ts'
 import { lettersOf } from './saved.ts'
@@ -32,68 +31,76 @@ const DESCRIBED: Record<number, RegExp[]> = {
   2: [/batp7/, /r’sentryatp0/, /p5/],
 }
 
-for (const name of LONG ? LESSONS : ['leases'])
-  test(`a phone with an open panel follows every step of the lesson ${name}, and votes @slow`, async ({
-    page,
-  }) => {
-    test.setTimeout(300_000)
-    const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
-    await page.goto(`/#lesson.${name}`)
-    await live(page)
-    const student = await watcherOf(page)
-    await student.setViewportSize({ width: 390, height: 700 })
-    const lesson = page.getByRole('complementary', { name: 'Lessons' })
-    const next = lesson.getByRole('button', { name: 'Next', exact: true })
-    const follows = (k: number) =>
-      expect(student.getByRole('heading', { name: steps[k]!.title, exact: true })).toBeVisible({
-        timeout: 30_000,
-      })
-    const panels: boolean[] = []
-    /** The palette stays in view, so the student closes it. Any other panel must have closed by itself. */
-    async function expectUsable(): Promise<void> {
-      if (panels.at(-1) === false && (await modal(student).isVisible()))
-        await student.keyboard.press('Escape')
-      await expect(modal(student)).toHaveCount(0)
-    }
+test.use({ reducedMotion: 'reduce' })
 
-    for (const [k, { start, end, prediction }] of steps.slice(0, -1).entries()) {
-      await follows(k)
-      await expectUsable()
-      if (prediction) {
-        panels.push(await openPanel(student))
-        await lesson.getByRole('button', { name: 'Ask the audience' }).click()
-        const poll = student.getByRole('region', { name: 'Question for the audience' })
-        await expect(poll).toBeVisible()
+for (const name of LESSONS)
+  test(
+    `a phone with an open panel follows every step of the lesson ${name}, and votes`,
+    { tag: name === 'leases' ? '@slow' : '@long' },
+    async ({ page }) => {
+      test.setTimeout(300_000)
+      const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
+      await page.goto(`/#lesson.${name}`)
+      await live(page)
+      const student = await watcherOf(page)
+      await student.setViewportSize({ width: 390, height: 700 })
+      const lesson = page.getByRole('complementary', { name: 'Lessons' })
+      const next = lesson.getByRole('button', { name: 'Next', exact: true })
+      const follows = (k: number) =>
+        expect(student.getByRole('heading', { name: steps[k]!.title, exact: true })).toBeVisible({
+          timeout: 30_000,
+        })
+      const panels: boolean[] = []
+      /** The palette stays in view, so the student closes it. Any other panel must have closed by itself. */
+      async function expectUsable(): Promise<void> {
+        if (panels.at(-1) === false && (await modal(student).isVisible()))
+          await student.keyboard.press('Escape')
+        await expect(modal(student)).toHaveCount(0)
+      }
+
+      for (const [k, { start, end, prediction }] of steps.slice(0, -1).entries()) {
+        await follows(k)
         await expectUsable()
-        await poll.getByRole('radio').first().check()
-        await expect(lesson).toContainText('1 of 1 have answered')
+        if (prediction) {
+          panels.push(await openPanel(student))
+          await lesson.getByRole('button', { name: 'Ask the audience' }).click()
+          const poll = student.getByRole('region', { name: 'Question for the audience' })
+          await expect(poll).toBeVisible()
+          await expectUsable()
+          await poll.getByRole('radio').first().check()
+          await expect(lesson).toContainText('1 of 1 have answered')
+        }
+        if (end > start) {
+          await lesson.getByRole('button', { name: 'Run it' }).click()
+          const faster = lesson.getByRole('button', { name: 'Faster' })
+          await expect(faster.or(next)).toBeVisible()
+          await faster.click({ timeout: 1_000 }).catch(() => undefined)
+          await expect(next).toBeVisible({ timeout: 60_000 })
+        }
+        for (const words of (name === 'leases' && DESCRIBED[k]) || [])
+          await expect
+            .poll(async () => lettersOf((await textsOf(student, 'overlay')).join('')))
+            .toMatch(words)
+        panels.push(await openPanel(student))
+        await next.click()
       }
-      if (end > start) {
-        await lesson.getByRole('button', { name: 'Run it' }).click()
-        const faster = lesson.getByRole('button', { name: 'Faster' })
-        await expect(faster.or(next)).toBeVisible()
-        await faster.click({ timeout: 1_000 }).catch(() => undefined)
-        await expect(next).toBeVisible({ timeout: 60_000 })
-      }
-      for (const words of (name === 'leases' && DESCRIBED[k]) || [])
-        await expect.poll(async () => lettersOf((await textsOf(student, 'overlay')).join(''))).toMatch(words)
-      panels.push(await openPanel(student))
-      await next.click()
-    }
-    await follows(steps.length - 1)
-    await expectUsable()
-    await lesson.getByRole('button', { name: 'Show a solution' }).click()
-    await expect(student.getByText(`has solved the challenge with ${challenge?.best.text}.`)).toBeInViewport({
-      timeout: 90_000,
-    })
-    if (name !== 'leases') return
+      await follows(steps.length - 1)
+      await expectUsable()
+      await lesson.getByRole('button', { name: 'Show a solution' }).click()
+      await expect(
+        student.getByText(`has solved the challenge with ${challenge?.best.text}.`),
+      ).toBeInViewport({
+        timeout: 90_000,
+      })
+      if (name !== 'leases') return
 
-    await test.step('a dialog closes when something around it is hidden', async () => {
-      expect(panels, 'the story has offered a panel').toContain(true)
-      await goToStep(page, 4)
-      await follows(3)
-      await student.keyboard.press('/')
-      await modal(student).evaluate((dialog) => void (dialog.parentElement!.style.display = 'none'))
-      await expect(modal(student)).toHaveCount(0)
-    })
-  })
+      await test.step('a dialog closes when something around it is hidden', async () => {
+        expect(panels, 'the story has offered a panel').toContain(true)
+        await goToStep(page, 4)
+        await follows(3)
+        await student.keyboard.press('/')
+        await modal(student).evaluate((dialog) => void (dialog.parentElement!.style.display = 'none'))
+        await expect(modal(student)).toHaveCount(0)
+      })
+    },
+  )

@@ -31,7 +31,7 @@ test('a mobile subscriber leaves radio range, and later gets the publications th
   await until(page, () => window.ringcast.publications.slice(0, 10).every(({ delivered }) => delivered === 2))
 })
 
-test('stopping all mobile nodes lets the protocol become legitimate, and they can move again @slow', async ({
+test('stopping all mobile nodes lets the protocol become legitimate, and they can move again @long', async ({
   page,
 }) => {
   // Without the example's own commands, which would stop and release the nodes at times of their own.
@@ -58,7 +58,7 @@ test('stopping all mobile nodes lets the protocol become legitimate, and they ca
 test.describe('the form', () => {
   test.use({ expectedErrors: [/api\/mobility/] })
 
-  test('the Movement section starts runs with random waypoints and with recorded paths @slow', async ({
+  test('the Movement section starts runs with random waypoints and with recorded paths @long', async ({
     page,
   }) => {
     await openMesh(page)

@@ -185,7 +185,7 @@ test('the drawer tells which message set a variable and a routing entry of a nod
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('Why? explains a missed delivery, and a tap selects a message in its diagram @slow', async ({
+  test('Why? explains a missed delivery, and a tap selects a message in its diagram @long', async ({
     page,
   }) => {
     await openSession(page, LINE)

@@ -69,10 +69,10 @@ def succeed(*command: str | Path, **options) -> str:
     return done.stdout
 
 
-def playwright(*arguments: str, **variables: str) -> None:
-    """Run browser tests, which must pass. `variables` are added to their environment."""
+def playwright(*arguments: str) -> None:
+    """Run browser tests, which must pass."""
     program = ROOT / "node_modules" / "@playwright" / "test" / "cli.js"
-    succeed("node", program, "test", *arguments, cwd=ROOT, env=os.environ | variables)
+    succeed("node", program, "test", *arguments, cwd=ROOT)
 
 
 def uv_pip(*arguments: str | Path) -> str:
