@@ -1,28 +1,43 @@
-.PHONY: setup test page docs picture wheel bench
+.PHONY: packages setup test generate page docs picture wheel bench
 
+BOOT = $(or $(PYTHON),python3) -E -m tools.boot
+
+# Installs and builds everything that the tests need.
 setup:
-	$(or $(PYTHON),python3) -E -m tools.boot setup
+	$(BOOT) setup
+
+# Only installs the packages, and builds nothing.
+packages:
+	$(BOOT) packages
 
 test:
 	./test
 
+# Rewrites the tracked files that follow from the declarations and from docs/figures.
+generate: packages
+	.venv/bin/python -m tools.gen_wire
+	.venv/bin/python -m tools.gen_thumbnails
+	.venv/bin/python -m tools.gen_tuning
+	.venv/bin/python -m tools.gen_sweep_cards
+	.venv/bin/python -m docs_site.tracked
+
 # build/ringcast.html opens by a double click; build/page is a folder for a static host. ADDRESS=https://… is where that
 # will be published.
 page:
-	$(or $(PYTHON),python3) -E -m tools.boot page --address "$(ADDRESS)"
+	$(BOOT) page "$(ADDRESS)"
 
 # build/docs/index.html opens by a double click. `make page` includes the site, and ./run serves it.
 docs:
-	$(or $(PYTHON),python3) -E -m tools.boot docs
+	$(BOOT) docs
 
 # The README's moving picture, docs/images/intervals.gif.
 picture: setup
 	node e2e/readmePicture.ts
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
-wheel:
-	$(or $(PYTHON),python3) -E -m tools.boot wheel
+wheel: packages
+	.venv/bin/python -m pip wheel --no-deps --no-build-isolation --wheel-dir build/wheel .
 
 # Rates of both engines, of SimPy, and of C++ where there is a g++, on the same workload in the same run; some minutes.
-bench: setup
+bench: packages
 	.venv/bin/ringcast bench engine

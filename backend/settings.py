@@ -19,7 +19,7 @@ from engine.documents.locations import local_path
 PREFIX = "RINGCAST_"
 ROOT = Path(__file__).resolve().parent.parent
 BUILT = ROOT / "backend" / "built"
-"""The folder of build products, which exists only in an installed package: see tools/wheel.py."""
+"""The folder of build products, which exists only in an installed package: see tools/build_backend.py."""
 PAGE = "http://127.0.0.1:8000/"
 """The default URL of the web UI, with which share links begin."""
 NODE_KEY = "node.key"

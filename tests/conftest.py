@@ -1,4 +1,4 @@
-"""Configures Hypothesis, garbage collection and CI's selection, and resets the protocol registry after each test."""
+"""Configures Hypothesis and garbage collection, and resets the protocol registry after each test."""
 
 import gc
 import os
@@ -8,7 +8,6 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from engine.registry import PROTOCOLS, protocols
-from tools.selection import COVERS, left_out
 
 pytest.register_assert_rewrite("tests.engine.run.measure.witnesses")
 
@@ -19,25 +18,9 @@ settings.register_profile(
 settings.register_profile("seeded", settings.get_profile("random"), derandomize=True, database=None)
 settings.load_profile("seeded")
 
-os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # the suites already run side by side
+os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # xdist's workers already use the cores
 
 gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
-
-
-@pytest.hookimpl(tryfirst=True)  # before the tests are selected by their marks
-def pytest_collection_modifyitems(items):
-    """Mark the slow tests that CI leaves out."""
-    names = left_out()
-    for item in items:
-        if item.nodeid in names:
-            item.add_marker(pytest.mark.left_out)
-
-
-def pytest_report_collectionfinish(config, items):
-    """Add the marks `covers` to a listing of the tests, from which `tools.ci_budget` reads them."""
-    if not config.option.collectonly:
-        return []
-    return [f"{item.nodeid}{COVERS}{x.args[0]}" for item in items for x in item.iter_markers("covers")]
 
 
 @pytest.fixture(autouse=True)

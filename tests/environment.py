@@ -8,12 +8,13 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 import httpx2
 
-from tools import docs, install, static_page, uv, wheel
-from tools.console import ROOT
+from tools import docs, install, parts, static_page, uv
+from tools.console import CACHE, ROOT
 
 VERSIONS = re.compile(r"^[a-z0-9][\w.-]*==[^\\\n]+", re.MULTILINE)
 DESCRIPTION = (ROOT / "tools/DESCRIPTION.md").read_text("utf-8")
@@ -54,12 +55,15 @@ def scenario(protocol: str) -> dict:
     }
 
 
+@cache
 def built_wheel() -> Path:
-    """Build the wheel as `make wheel` does, and return its path."""
+    """Pack the parts that this clone has built into a wheel, and return its path. pip would build them again."""
     install.build()
     static_page.build()
     docs.build()
-    return wheel.pack()
+    code = "import sys, tools.build_backend as b, tools.console as c; print(b.pack(c.ROOT, sys.argv[1]))"
+    folder = CACHE / "wheel" / os.environ.get("PYTEST_XDIST_WORKER", "main")
+    return folder / succeed(sys.executable, "-c", code, folder, cwd=ROOT).split()[-1]
 
 
 def succeed(*command: str | Path, **options) -> str:
@@ -119,7 +123,7 @@ class Environment:
     def _constraint(self) -> str:
         """Write the locked versions to a constraints file, and return the option that selects the file."""
         constraints = self.folder / "constraints.txt"
-        constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
+        constraints.write_text("\n".join(VERSIONS.findall((ROOT / parts.LOCK).read_text())))
         return f"--constraint={constraints.as_uri()}"  # uv would split a path at spaces
 
     def run(self, *command: str | Path) -> str:

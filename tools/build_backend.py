@@ -39,9 +39,8 @@ __all__ = [
 
 Config = dict[str, str | list[str] | None] | None
 
-LOCK = "requirements.lock"
 SOURCES = (
-    *parts.WHEEL_SOURCES, parts.PAGE_LOCK, LOCK, ".npmrc", "CHANGELOG.md", "docs", "docs_site", "examples",
+    *parts.WHEEL_SOURCES, ".npmrc", "CHANGELOG.md", "docs", "docs_site", "examples",
     "frontend", "package-lock.json", "package.json", "README.md", "tests", "tsconfig.base.json",
 )  # fmt: skip
 """The contents of the sdist. The documentation shows some files of `tests`."""
@@ -54,12 +53,14 @@ FOREIGN = (
 
 def get_requires_for_build_wheel(config_settings: Config = None) -> list[str]:
     """The build's requirements at their locked versions, so that no later release of a tool can break an install."""
-    return [] if parts.BUILT.is_dir() else _locked(_requirements())
+    return _locked(_requirements())
 
 
 def _locked(requirements: list[str]) -> list[str]:
     """The lock's entries for these requirements and all their dependencies, and the requirements that it lacks."""
-    entries = re.findall(r"^(\w[^\\\n]*?) \\\n((?: .*\n)*)", Path(LOCK).read_text("utf-8"), re.MULTILINE)
+    entries = re.findall(
+        r"^(\w[^\\\n]*?) \\\n((?: .*\n)*)", Path(parts.LOCK).read_text("utf-8"), re.MULTILINE
+    )
     # uv notes after each entry which packages need it: "# via a", or "# via" and a line for each.
     needed_by = {pin: set(re.findall(r"# +(?:via )?(\S+)$", notes, re.MULTILINE)) for pin, notes in entries}
     names = set(map(_name, requirements))
@@ -89,15 +90,19 @@ def build_wheel(
 ) -> str:
     """Build the parts and the wheel; return the wheel's name."""
     out = os.path.abspath(wheel_directory)
-    if parts.BUILT.is_dir():  # `make wheel` has put them there
-        return str(build_meta.build_wheel(out, config_settings))
     with _copy_of_sources() as root:
         _build_parts(root)
-        tree = root / "wheel"
-        for source, target in parts.in_wheel().items():
-            parts.copy(root / source, tree / target)
-        with chdir(tree):
-            return str(build_meta.build_wheel(out, config_settings))
+        return pack(root, out, config_settings)
+
+
+def pack(root: Path, out: str, config_settings: Config = None) -> str:
+    """Make a wheel in the folder `out`, an absolute path, from the sources and the built parts under `root`."""
+    with TemporaryDirectory(prefix="ringcast-", ignore_cleanup_errors=True) as tree, chdir(tree):
+        for name in parts.WHEEL_SOURCES:
+            _copy(root / name, Path(name))
+        for name, source in parts.IN_PACKAGE.items():
+            _copy(root / source, parts.BUILT / name)
+        return str(build_meta.build_wheel(out, config_settings))
 
 
 def build_sdist(sdist_directory: str, config_settings: Config = None) -> str:
@@ -114,9 +119,18 @@ def _copy_of_sources() -> Iterator[Path]:
     with TemporaryDirectory(prefix="ringcast-", ignore_cleanup_errors=True) as folder:
         root = Path(folder).resolve()
         for name in SOURCES:
-            parts.copy(Path(name), root / name)
+            _copy(Path(name), root / name)
         shutil.rmtree(root / parts.PAGE, ignore_errors=True)
         yield root
+
+
+def _copy(source: Path, target: Path) -> None:
+    """Copy a file or a folder, without Python's caches."""
+    if source.is_dir():
+        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"))
+    else:
+        target.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(source, target)
 
 
 def _build_parts(root: Path) -> None:

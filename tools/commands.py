@@ -1,84 +1,39 @@
-"""Implements the command lines of ./run and ./test."""
+"""Implements ./run, and dispatches the commands behind ./test, tools/lock and the Makefile."""
 
-import argparse
 import errno
 import os
 import signal
 import socket
 import subprocess
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from subprocess import DEVNULL
 
 from backend.server.address import add_address
 from backend.system.lifeline import end_with_stdin
 from engine.argument_parser import Parser
-from tools import docs, install, locks, runner, static_page, suites, wheel
-from tools.console import ROOT, Stop, say, show
+from tools import docs, install, locking, static_page, testing
+from tools.console import ROOT, Stop, say
 from tools.steps import PYTHON, environment
 
 RUN = "Install what is missing, build the web UI, and start the server. Ctrl-C stops it."
-TEST = """\
-Install what is missing, run the test suites, and print how many tests passed.
-
-suites:
-{suites}
-
-Without a name, the fast tests run, which should take at most 5 minutes.
-`./test ci` adds the slow tests that CI selects, and `./test all` adds all slow tests.
-The suite long runs only if you name it.
-A failure does not stop the other checks. A check that has passed is not repeated until its inputs change.
-A named suite runs with its slow tests, and arguments after `--` are passed to its tool: ./test python -- -k tree"""
-LOCK = (
-    "Write requirements*.lock and package-lock.json from pyproject.toml, requirements*.in and package.json."
-)
-SETUP = "Install everything and build the web UI."
-WHEEL = "Build the wheel for `pip install`, including the built web UI."
-DOCS = "Build the documentation in build/docs, and the standalone HTML file that simulates its runs."
-PAGE = "Build the standalone HTML file build/ringcast.html, and build/page for a static host."
 
 
-def main(argv: Sequence[str]) -> int:  # noqa: C901
+def main(argv: Sequence[str]) -> int:
     """Run a command and return its exit code: 2 for an error that the user can fix, and 1 for an error in Ringcast."""
+    commands: dict[str, Callable[..., int | None]] = {
+        "run": _run,
+        "background": _background,
+        "test": testing.main,
+        "lock": locking.main,
+        "packages": lambda: install.install(tools=True),
+        "setup": testing.set_up,
+        "page": static_page.make,
+        "docs": _docs,
+    }
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # end what was started, as Ctrl-C does
     try:
-        match argv:
-            case ["run", *rest]:
-                return _run(rest)
-            case ["test", *rest]:
-                return _test(rest)
-            case ["setup", *rest]:
-                Parser(prog="make setup", description=SETUP).parse_args(rest)
-                install.install(tools=True)
-                install.build()
-                return 0
-            case ["page", *rest]:
-                parser = Parser(prog="make page", description=PAGE)
-                parser.add_argument("--address", default="", help="where the folder will be published")
-                static_page.make(parser.parse_args(rest).address)
-                return 0
-            case ["docs", *rest]:
-                Parser(prog="make docs", description=DOCS).parse_args(rest)
-                install.install(tools=True, spark=False)
-                docs.build()
-                static_page.build()
-                say("build/docs/index.html opens with a double click; ./run serves it at /docs/")
-                return 0
-            case ["wheel", *rest]:
-                Parser(prog="make wheel", description=WHEEL).parse_args(rest)
-                wheel.make()
-                return 0
-            case ["background"]:
-                end_with_stdin()
-                return _background()
-            case ["lock", *rest]:
-                parser = Parser(prog="tools/lock", description=LOCK)
-                parser.add_argument(
-                    "--upgrade", action="store_true", help="use the newest versions that are allowed"
-                )
-                locks.lock(upgrade=parser.parse_args(rest).upgrade)
-                return 0
-        raise Stop("expected one of: run, test, setup, page, docs, wheel, lock")
+        return commands[argv[0]](*argv[1:]) or 0
     except Stop as stop:
         print(f"error: {stop}", file=sys.stderr)
         return stop.code
@@ -91,17 +46,25 @@ def main(argv: Sequence[str]) -> int:  # noqa: C901
             raise
         return 2
     except KeyboardInterrupt:
-        show("stopped")
+        print("stopped")
         return 130
 
 
-def _run(rest: Sequence[str]) -> int:
+def _docs() -> None:
+    """Build the documentation, and the standalone HTML file that simulates its runs."""
+    install.install(tools=True)
+    docs.build()
+    static_page.build()
+    say("build/docs/index.html opens with a double click; ./run serves it at /docs/")
+
+
+def _run(*rest: str) -> int:
     """Install and build what is missing, and then replace this process with the server."""
     parser = Parser(prog="./run", description=RUN)
     add_address(parser)
     args = parser.parse_args(rest)
     _check_port(args.host, args.port)  # before anything that takes long
-    install.install(tools=False, spark=False)
+    install.install(tools=False)
     install.build()
     if args.host != parser.get_default("host"):
         _build_for_class()
@@ -123,6 +86,7 @@ def _run(rest: Sequence[str]) -> int:
 
 def _background() -> int:
     """Build what the server can start without. A step that fails says so, and the others are still done."""
+    end_with_stdin()
     os.nice(19)
     code = 0
     # The standalone HTML file comes first: the editor needs its Python.
@@ -140,7 +104,7 @@ def _build_for_class() -> None:
     try:
         static_page.build()
     except Stop as stop:
-        show(
+        print(
             f"{stop}\nWithout the standalone HTML file, students' copies of a run are simulated on this computer."
         )
 
@@ -170,25 +134,3 @@ def _check_port(host: str, port: int) -> None:
                     f"--host {host} is not an address of this machine; use one of its addresses, such as 127.0.0.1"
                 ) from None
         raise
-
-
-def _test(rest: Sequence[str]) -> int:
-    """Install what is missing, run the selected test suites, and return the exit code."""
-    listing = "\n".join(f"  {name:8} {suite.about}" for name, suite in suites.SUITES.items())
-    parser = Parser(
-        prog="./test",
-        description=TEST.format(suites=listing),
-        formatter_class=argparse.RawDescriptionHelpFormatter,
-    )
-    parser.add_argument("suite", nargs="*", help="suites to run, `ci` or `all`")
-    repeat = parser.add_mutually_exclusive_group()
-    repeat.add_argument("--failed", action="store_true", help="repeat only the tests that failed last time")
-    repeat.add_argument("--again", action="store_true", help="also repeat checks whose inputs are unchanged")
-    # argparse would take `--` away and with it the border between the two kinds of arguments.
-    border = rest.index("--") if "--" in rest else len(rest)
-    args, extra = parser.parse_args(rest[:border]), list(rest[border + 1 :])
-    everything = ["all", *suites.SUITES] if args.failed else []
-    selected = suites.select(args.suite or everything)
-    install.install(tools=True, spark=False)
-    say("Running the tests")
-    return runner.run(selected, extra, again=args.again, only_failed=args.failed)

@@ -9,7 +9,7 @@ from tools.steps import PYTHON, alone, carry_out, digest, step
 SITE = ROOT / parts.DOCS
 FOLDERS = (*parts.PACKAGES, "docs", "docs_site", "examples", "frontend", "tests")
 """Pages are made from these, or show their files."""
-SETTINGS = ("package-lock.json", "requirements-dev.lock", *parts.NOTICE_SOURCES)
+SETTINGS = ("package-lock.json", parts.LOCK, *parts.NOTICE_SOURCES)
 
 
 def build() -> None:

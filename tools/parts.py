@@ -4,7 +4,6 @@ A clone runs the commands with its own environment, and only when due. The build
 Paths are relative to the root of either.
 """
 
-import shutil
 from pathlib import Path
 
 Command = list[str | Path]
@@ -22,7 +21,8 @@ WHEEL_SOURCES = ("pyproject.toml", "LICENSE", "tools", *PACKAGES)
 NOTICE_SOURCES = ("tools/notices.py", "tools/inner_libraries.toml", "docs/data.md", "LICENSE")
 """With the packages, these make the licence notices."""
 
-PAGE_LOCK = "requirements-page.lock"
+LOCK = "tools/locks/all.lock"
+PAGE_LOCK = "tools/locks/page.lock"
 PYODIDE_PYTHON = "3.14"
 """The one in the npm package `pyodide`, and the platform of its wheels."""
 PYODIDE_PLATFORM = "pyemscripten_2026_0_wasm32"
@@ -57,18 +57,3 @@ def page_file(wheels: Path) -> Command:
 def docs(python: Path, site: Path) -> Command:
     """Return the command that builds the documentation into `site`, an absolute path that does not exist yet."""
     return [python, "-m", "docs_site", site]
-
-
-def in_wheel() -> dict[Path, Path]:
-    """The files and folders that a wheel is made from, each with its path in the wheel's source tree."""
-    sources = {Path(name): Path(name) for name in WHEEL_SOURCES}
-    return sources | {source: BUILT / name for name, source in IN_PACKAGE.items()}
-
-
-def copy(source: Path, target: Path) -> None:
-    """Copy a file or a folder, without Python's caches."""
-    if source.is_dir():
-        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"))
-    else:
-        target.parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(source, target)

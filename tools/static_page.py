@@ -11,7 +11,7 @@ _OTHER_SOURCES = (parts.PAGE_LOCK, "package-lock.json", "tools/pack_page.py", *p
 
 def make(address: str) -> None:
     """Build the file, and a folder for a static host with it and the documentation."""
-    install.install(tools=True, spark=False)
+    install.install(tools=True)
     build()
     docs.build()
     folder = FILE.parent / "page"

@@ -4,12 +4,11 @@ import fcntl
 import hashlib
 import os
 import re
-import shutil
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from tools.console import CACHE, ROOT, Stop, last_lines, run_logged, say, show
+from tools.console import CACHE, ROOT, Stop, run_logged, say
 
 VENV = ROOT / ".venv"
 PYTHON = VENV / "bin" / "python"
@@ -48,7 +47,7 @@ UNREACHABLE = re.compile(
 def environment() -> dict[str, str]:
     """The environment every later command runs in."""
     env = {name: value for name, value in os.environ.items() if name not in FOREIGN}
-    env["PATH"] = os.pathsep.join([str(VENV / "bin"), env.get("PATH", os.defpath)])
+    env["PATH"] = os.pathsep.join([str(VENV / "bin"), str(MODULES / ".bin"), env.get("PATH", os.defpath)])
     env["VIRTUAL_ENV"] = str(VENV)
     env["PIP_DISABLE_PIP_VERSION_CHECK"] = "1"
     env["PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD"] = "1"
@@ -56,12 +55,11 @@ def environment() -> dict[str, str]:
     return env
 
 
-def step(label: str | None, key: str, stamp: Path, result: Path, work: Callable[[], None]) -> None:
+def step(label: str, key: str, stamp: Path, result: Path, work: Callable[[], None]) -> None:
     """Call `work` unless `result` exists and the file `stamp` contains `key`. Afterwards, write `key` to the stamp."""
     if result.exists() and stamp.exists() and stamp.read_text() == key:
         return
-    if label:
-        say(label)
+    say(label)
     stamp.unlink(missing_ok=True)
     work()
     stamp.write_text(key)
@@ -72,32 +70,23 @@ def carry_out(
 ) -> None:
     """Run one command of a step; if it fails, show its last lines and say what to look at."""
     log = LOGS / f"{what.replace(' ', '-')}.log"
-    if run_logged(what, command, log, env or environment()) == 0:
+    if run_logged(command, log, env or environment()) == 0:
         return
-    tail = last_lines(log, 12)
-    show("\n".join(f"  | {line}" for line in tail.splitlines()))
-    where = log.relative_to(ROOT)
+    output = log.read_text(errors="replace")
+    tail = "\n".join([f"  | {line}" for line in output.splitlines() if line.strip()][-12:])
+    print(tail, flush=True)
     if re.search(r"No space left on device|ENOSPC|EDQUOT|Disk quota exceeded", tail):
-        raise Stop(f"could not {what}: the disk is full; {free_mb()} MB are free in {ROOT}")
-    if ours:
-        raise Stop(f"could not {what}; the complete output is in {where}", code=1)
-    if UNREACHABLE.search(log.read_text(errors="replace")):
+        raise Stop(f"could not {what}: the disk is full while writing in {ROOT}")
+    if not ours and UNREACHABLE.search(output):
         settings = "npm config get registry" if "npm" in what else "PIP_INDEX_URL or pip config list"
-        raise Stop(
-            f"could not {what}: the package registry does not answer or lacks a package; check the network, "
-            f"HTTPS_PROXY and {settings}; the complete output is in {where}"
-        )
-    raise Stop(f"could not {what}; the complete output is in {where}")
-
-
-def free_mb() -> int:
-    """How much the disk under the clone can take."""
-    return shutil.disk_usage(ROOT).free // 2**20
+        what += f": the package registry does not answer or lacks a package; check the network, HTTPS_PROXY and {settings}"
+    raise Stop(f"could not {what}; the complete output is in {log.relative_to(ROOT)}", code=1 if ours else 2)
 
 
 @contextmanager
 def alone() -> Iterator[None]:
     """Hold the clone's installation lock. The system releases the lock however the process ends."""
+    CACHE.mkdir(exist_ok=True)
     with (CACHE / "lock").open("a") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -105,16 +94,6 @@ def alone() -> Iterator[None]:
             say("Waiting for another ./run or ./test that is installing in this folder")
             fcntl.flock(file, fcntl.LOCK_EX)
         yield
-
-
-def files(folder: Path) -> Iterator[Path]:
-    """Every file under a folder, in a fixed order."""
-    for where, folders, names in os.walk(folder):
-        folders.sort()
-        for name in sorted(names):
-            path = Path(where, name)
-            if path.is_file() and not path.is_symlink():
-                yield path
 
 
 def digest(paths: Iterable[Path]) -> str:

@@ -1,4 +1,4 @@
-"""Runs uv, which installs and locks the Python packages. pip installs uv itself, into .cache/uv.
+"""Runs uv, which installs and locks the Python packages. pip installs uv itself, into the virtual environment.
 
 uv does not read pip's configuration, so that is translated into uv's environment variables. They may hold passwords,
 which must not reach a command line. uv hides them in its output.
@@ -6,7 +6,6 @@ which must not reach a command line. uv hides them in its output.
 
 import ast
 import os
-import shutil
 import ssl
 import subprocess
 from collections.abc import Mapping
@@ -14,28 +13,17 @@ from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import url2pathname
 
-from tools.console import CACHE, ROOT, Stop
-from tools.steps import PYTHON, carry_out, digest, environment, step
-
-LOCK = "requirements-uv.lock"
-HOME = CACHE / "uv"
-UV = HOME / "bin" / "uv"
+from tools.console import ROOT, Stop
+from tools.steps import PYTHON, environment
 
 OWN_INDEXES = ("UV_DEFAULT_INDEX", "UV_INDEX_URL", "UV_INDEX", "UV_EXTRA_INDEX_URL", "UV_CONFIG_FILE")
 """With one of these, the user has told uv where packages come from."""
 
 
 def prepare(*arguments: str | Path) -> tuple[list[str | Path], dict[str, str]]:
-    """The command `uv pip ARGUMENTS` and its environment. Installs uv if that is due."""
-
-    def install() -> None:
-        shutil.rmtree(HOME, ignore_errors=True)
-        options = ["--no-input", "--no-compile", "--require-hashes", "-r", LOCK, f"--target={HOME}"]
-        carry_out("install uv", [PYTHON, "-m", "pip", "install", *options])
-
-    step(None, digest([ROOT / LOCK]), HOME / "made.stamp", UV, install)
+    """The command `uv pip ARGUMENTS` and its environment."""
     options, env = _translate(_pip_settings(), environment())
-    return [UV, "pip", *arguments, *options], env
+    return [PYTHON.with_name("uv"), "pip", *arguments, *options], env
 
 
 def _pip_settings() -> dict[str, str]:

@@ -1,7 +1,7 @@
 /**
  * Builds ringcast.html, the standalone HTML file: `node frontend/bundle/page.ts WHEELS FILE`.
  *
- * WHEELS is a folder with the packages of requirements-page.lock. backend/http/static_page.py makes a folder for a static
+ * WHEELS is a folder with the packages of tools/locks/page.lock. backend/http/static_page.py makes a folder for a static
  * host of the file. Pyodide itself compiles the Python, for that must be done by the version that runs it.
  */
 import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'

@@ -21,7 +21,7 @@ from spark_batch.commands.cluster import Cluster
 from spark_batch.spark import java
 from tests.backend.http import test_static_page
 from tests.backend.support import LINE
-from tools import install, wheel
+from tools import install
 
 page = test_static_page.page
 SWEEP = load_sweep({"version": 1, "base": LINE})
@@ -171,14 +171,3 @@ def test_the_installer_keeps_a_users_venv_but_clears_its_own_unfinished_venv(tmp
         write(install.VENV / name)
         install._empty_venv(stamped=False)
     assert sorted(path.name for path in tmp_path.glob("*/*")) == ["begun.stamp", "the user's"]
-
-
-def test_building_the_wheel_deletes_only_older_ringcast_wheels(tmp_path, foreign, monkeypatch):
-    foreign("numpy-2.whl")
-    write(tmp_path / "ringcast-1.whl")
-    for name in ("ROOT", "CACHE", "OUT"):
-        monkeypatch.setattr(wheel, name, tmp_path)
-    monkeypatch.setattr(wheel, "_copy", lambda source, target: None)
-    monkeypatch.setattr(wheel, "carry_out", lambda *args, **given: write(tmp_path / "ringcast-2.whl"))
-    assert wheel.pack().name == "ringcast-2.whl"
-    assert not (tmp_path / "ringcast-1.whl").exists()

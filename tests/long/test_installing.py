@@ -13,6 +13,7 @@ import pytest
 
 from tests.environment import Environment, built_wheel, succeed, tools_from_index, uv_pip
 from tools.console import ROOT
+from tools.parts import LOCK
 
 
 @pytest.fixture(scope="module", params=["git", "wheel"])
@@ -96,4 +97,4 @@ def test_locked_packages_have_wheels_for_every_supported_platform(tmp_path, monk
     monkeypatch.setenv("MACOSX_DEPLOYMENT_TARGET", "14.0")
     target = [f"--target={tmp_path}", f"--python-platform={platform}", f"--python-version={python}"]
     wheels = ["--only-binary=:all:", "--no-binary=pyspark"]
-    uv_pip("install", "--dry-run", "--no-deps", *target, *wheels, "-r", "requirements-dev.lock")
+    uv_pip("install", "--dry-run", "--no-deps", *target, *wheels, "-r", LOCK)

@@ -109,7 +109,7 @@ def _packages():
 
 
 def _locked_versions():
-    lock = (ROOT / "requirements.lock").read_text("utf-8")
+    lock = (ROOT / "tools/locks/all.lock").read_text("utf-8")
     pins = re.findall(r"^([\w.-]+==\S+)(?: ; (.*?))? \\$", lock, re.MULTILINE)
     return "\n".join(pin for pin, marker in pins if not marker or Marker(marker).evaluate(WINDOWS))
 

@@ -1,4 +1,4 @@
-"""Tests that ./run finds a suitable Python and Node.js, and works in any locale."""
+"""Tests that ./run requires a suitable Node.js, and works in any locale."""
 
 import subprocess
 import sys
@@ -6,13 +6,7 @@ import sys
 import pytest
 
 from tools import node, steps
-from tools.console import ROOT, Stop
-
-PRETEND = """
-import runpy, subprocess, sys
-sys.version_info = (3, 11, 0)
-runpy.run_path("tools/boot.py")
-"""
+from tools.console import Stop
 
 
 def programs(tmp_path, scripts):
@@ -23,14 +17,6 @@ def programs(tmp_path, scripts):
         (folder / name).write_text(f"#!/bin/sh\n{script}\n")
         (folder / name).chmod(0o755)
     return str(folder)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("installed", "chosen"), [([14, 15, 16], "3.15"), ([14, 16], "3.16")])
-def test_the_best_installed_python_replaces_an_unsuitable_default(tmp_path, installed, chosen):
-    path = programs(tmp_path, {f"python3.{minor}": f"echo 3.{minor}" for minor in installed})
-    command = [sys.executable, "-c", PRETEND]
-    assert subprocess.check_output(command, cwd=ROOT, env={"PATH": path}, text=True) == f"{chosen}\n"
 
 
 @pytest.mark.parametrize(

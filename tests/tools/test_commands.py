@@ -13,7 +13,6 @@ import pytest
 
 from tools.commands import _background, _check_port
 from tools.console import Stop
-from tools.install import base_python
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -51,31 +50,11 @@ def test_the_host_flag_refuses_an_address_that_does_not_belong_to_this_machine(
 
 
 @pytest.mark.slow
-def test_an_unknown_suite_name_gives_an_error_that_lists_the_suites() -> None:
-    done = call("./test", "pyhton")
-    assert done.returncode == 2
-    assert "'pyhton'" in done.stderr
-    assert "python" in done.stderr.split("allowed are")[1]
-
-
-@pytest.mark.parametrize(
-    ("built_with", "named", "exit_code", "used"),
-    [
-        ("", "", 0, True),
-        ("--enable-optimizations", "", 0, False),
-        ("", "python3", 0, False),
-        ("", "", 1, False),
-    ],
-)
-def test_the_system_python_is_preferred_to_an_unoptimised_build_unless_the_user_chose_a_python(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, built_with: str, named: str, exit_code: int, used: bool
-) -> None:
-    system = tmp_path / f"python3.{sys.version_info.minor}"
-    system.write_text(f"#!/bin/sh\nexit {exit_code}\n")
-    system.chmod(0o755)
-    monkeypatch.setenv("PYTHON", named)
-    monkeypatch.setattr("sysconfig.get_config_var", lambda name: built_with)
-    assert (base_python(tmp_path) == str(system)) == used
+def test_an_unknown_group_of_tests_gives_an_error_that_lists_the_groups() -> None:
+    done = call("./test", "solw")
+    assert (done.returncode, done.stdout) == (2, "")
+    assert "'solw'" in done.stderr
+    assert all(group in done.stderr for group in ("fast", "slow", "long"))
 
 
 def test_boot_py_parses_on_python_3_4() -> None:
@@ -90,10 +69,7 @@ def test_the_build_backend_parses_on_an_old_python_so_that_pip_can_name_the_requ
 def test_too_old_a_python_gives_a_one_line_error(tmp_path: Path) -> None:
     newer_wanted = (ROOT / "tools" / "boot.py").read_text().replace("NEEDED = (3, 15)", "NEEDED = (3, 99)")
     (tmp_path / "boot.py").write_text(newer_wanted)
-    # No other Python on the PATH to turn to.
-    done = call(
-        "/usr/bin/env", "-i", "PATH=/nowhere", str(ROOT / ".venv/bin/python"), str(tmp_path / "boot.py")
-    )
+    done = call(sys.executable, str(tmp_path / "boot.py"))
     assert done.returncode == 2
     assert done.stderr.startswith("error: Python 3.99 or newer is needed")
     assert done.stderr.count("\n") == 1
@@ -102,6 +78,7 @@ def test_too_old_a_python_gives_a_one_line_error(tmp_path: Path) -> None:
 def test_the_standalone_html_file_is_built_before_the_documentation(monkeypatch: pytest.MonkeyPatch) -> None:
     built: list[str] = []
     monkeypatch.setattr("os.nice", Mock())
+    monkeypatch.setattr("tools.commands.end_with_stdin", Mock())
     monkeypatch.setattr("tools.docs.build", lambda: built.append("docs"))
     monkeypatch.setattr("tools.static_page.build", lambda: built.append("page"))
     monkeypatch.setattr("tools.install.prepare_spark", lambda: built.append("spark"))
@@ -114,6 +91,7 @@ def test_a_failed_background_build_warns_and_the_other_builds_still_run(
 ) -> None:
     page, spark = Mock(), Mock()
     monkeypatch.setattr("os.nice", Mock())
+    monkeypatch.setattr("tools.commands.end_with_stdin", Mock())
     monkeypatch.setattr("tools.docs.build", Mock(side_effect=Stop("could not build the documentation", 1)))
     monkeypatch.setattr("tools.static_page.build", page)
     monkeypatch.setattr("tools.install.prepare_spark", spark)

@@ -32,8 +32,8 @@ HERE = pathlib.Path(__file__).parents[1]
 ENDLESS = '(trap "" TERM; echo half > "$0/output"; exec sleep 9999) & wait'
 
 def build():
-    work = lambda: console.run_logged("build", ["sh", "-c", ENDLESS, HERE], HERE / "log", os.environ)
-    steps.step(None, "key", HERE / "stamp", HERE / "output", work)
+    work = lambda: console.run_logged(["sh", "-c", ENDLESS, HERE], HERE / "log", os.environ)
+    steps.step("Building", "key", HERE / "stamp", HERE / "output", work)
 
 commands.ROOT = HERE  # so that the background process also runs this file
 commands.PYTHON = HERE / "server"
@@ -72,7 +72,7 @@ def start_and_die(command, start=subprocess.Popen, **options):
     return child
 
 subprocess.Popen = start_and_die
-console.run_logged("build", ["sleep", "9999"], None, os.environ)
+console.run_logged(["sleep", "9999"], None, os.environ)
 """
 
 Start = Callable[..., subprocess.Popen[bytes]]
@@ -124,7 +124,7 @@ def expect_end(folder: Path, end: Callable[[], None]) -> None:
     )
     assert not (folder / "next build").exists()
     work = Mock()
-    steps.step(None, "key", folder / "stamp", folder / "output", work)
+    steps.step("Building", "key", folder / "stamp", folder / "output", work)
     work.assert_called_once()
 
 
@@ -159,5 +159,5 @@ def test_killing_the_real_server_ends_the_build_and_the_compiler(tmp_path: Path,
 def test_a_command_gets_variables_whose_names_a_shell_would_drop(tmp_path):
     name = "npm_config_@scope:registry"
     command = [sys.executable, "-c", f"import os; print(os.environ[{name!r}])"]
-    assert run_logged("print", command, tmp_path / "log", os.environ | {name: "mirror"}) == 0
+    assert run_logged(command, tmp_path / "log", os.environ | {name: "mirror"}) == 0
     assert (tmp_path / "log").read_text("utf-8") == "mirror\n"

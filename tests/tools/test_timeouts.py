@@ -76,10 +76,14 @@ def test_a_child_can_be_interrupted():
 
 @pytest.fixture(scope="module")
 def outcome(tmp_path_factory):
-    """The folder and the output of a run that is started like a script's background job, with SIGINT ignored."""
+    """The folder and the output of a run that is started like a script's background job, with SIGINT ignored.
+
+    The tests run in a worker of xdist, as in `./test`.
+    """
     folder = tmp_path_factory.mktemp("hanging")
     (folder / "test_hanging.py").write_text(HANGING)
     pytest_command = [sys.executable, "-m", "pytest", "-p", "tests.timeouts", "--timeout=300", "-rA", "-vv"]
+    pytest_command += ["-n", "1"]
     command = ["sh", "-c", f'trap "" {signal.SIGINT.value}; exec "$@"', "sh", *pytest_command]
     env = os.environ | {"PYTHONPATH": str(ROOT)}
     done = subprocess.run(command, cwd=folder, env=env, capture_output=True, text=True, check=False)

@@ -41,7 +41,6 @@ def index():
 @pytest.fixture
 def configure(monkeypatch, tmp_path, index):
     """Sets pip.conf and variables in place of the user's."""
-    uv.prepare()  # installs uv while pip still has the user's settings
     for name in [name for name in os.environ if name.startswith(("PIP_", "UV_")) or "proxy" in name.lower()]:
         monkeypatch.delenv(name)
 

@@ -16,7 +16,7 @@ def run_questions(level):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.long  # `./test all` simulates the same kinds of question, but about fewer runs
+@pytest.mark.long  # `./test slow` simulates the same kinds of question, but about fewer runs
 @pytest.mark.timeout(600)
 def test_the_web_uis_preset_sweeps_give_results_for_every_example_and_protocol():
     run_questions("reduced")

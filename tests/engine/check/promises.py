@@ -1,4 +1,4 @@
-"""Checks the promises of a built-in protocol, for the sample of `./test all` and the full check of `./test long`."""
+"""Checks the promises of a built-in protocol, for the sample of `./test slow` and the full check of `./test long`."""
 
 from dataclasses import dataclass, field, replace
 from random import Random

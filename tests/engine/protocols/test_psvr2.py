@@ -174,7 +174,7 @@ def test_psvr2_delivers_more_than_shen_with_less_control_overhead_on_mobile_node
     assert new["all_transmissions"] - new["transmissions"] < shen["all_transmissions"] - shen["transmissions"]
 
 
-@pytest.mark.long  # `./test all` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio
+@pytest.mark.long  # `./test slow` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio
 def test_both_engines_give_the_same_results_on_a_fading_radio() -> None:
     radio = {"kind": "log-distance", "mac": "simple", "fading_db": 3.0}
     topology = {"kind": "geometric", "n": 25, "side_m": 100, "range_m": 40}
