@@ -7,6 +7,7 @@ from docs_site.markup import blocks, plain, sentence, table
 from ringcast import cli
 from ringcast.cli.help import GROUPS
 from ringcast.research import bench
+from ringcast.research.catalogue import STUDIES, usage
 from spark_batch.__main__ import parser as spark_parser
 
 COLUMNS = 88
@@ -20,6 +21,12 @@ def reference() -> str:
     commands = _commands(cli.parser())
     names = [name for group in GROUPS.values() for name in group]
     return blocks(*(_section(p) for name in names for p in delegated.get(name, [commands[name]])))
+
+
+def studies() -> str:
+    """A table of the studies with their arguments."""
+    rows = [(f"`{usage(name)}`", plain(sentence(study.about))) for name, study in STUDIES.items()]
+    return table(("study", "what it does"), rows)
 
 
 def _commands(parser: ArgumentParser) -> dict[str, ArgumentParser]:

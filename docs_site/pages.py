@@ -58,6 +58,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "role": reference.role,
     "scenario": reference.scenario,
     "session-metrics": sweeps.session_fields,
+    "studies": command_line.studies,
     "subscription-changes": comparison_variants.subscription_changes,
     "sweep-fields": sweeps.document_fields,
     "systems": systems.overview,

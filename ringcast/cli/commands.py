@@ -42,7 +42,7 @@ COMMANDS = {
     "worst": Command(
         "worst", "search for a corrupted state from which a protocol takes a long time to stabilise"
     ),
-    "study": Command("study", "test a claim on many random cases"),
+    "study": Command("study", "test a claim on many random cases, or repeat a measurement of the manual"),
     "compile": Command("compile", "compile protocols now, so that runs need not wait for it"),
     "page": Command(
         "page",

@@ -10,6 +10,7 @@ from backend.system.outputs import output_folder
 from backend.system.terminal import clear_progress, show_share
 from ringcast.cli.commands import add_command
 from ringcast.research.figures import FIGURES, SCALES, make
+lazy from ringcast.research.figures import parallel
 
 
 def add_to(commands: Any) -> None:
@@ -36,9 +37,7 @@ def _figure(args: argparse.Namespace) -> int:
     require("research", "figure")
     if args.master is not None:
         require("spark", "figure --master")
-    from ringcast.research.figures.parallel import on_spark  # imports numba, which no other command needs
-
-    with nullcontext() if args.master is None else on_spark(args.master):
+    with nullcontext() if args.master is None else parallel.on_spark(args.master):
         files = make(args.name, args.scale, args.out, lambda share: show_share(args.name, share))
     clear_progress()
     # The last file lists the claims, each with its verdict.

@@ -1,6 +1,6 @@
 """Tunes protocols for sleeping radios, and measures the results for battery-powered nodes in docs/comparison.md.
 
-`python -m ringcast.research.battery_comparison` prints every candidate, and writes the means of the best candidates.
+`ringcast study systems-battery` prints every candidate, and writes the means of the best candidates.
 
 The best candidate has the longest life among those that deliver 95 % without overload on three other seeds. On the
 reported seeds, MPL delivers slightly less at the higher rate. Flooding without hellos is MPL without suppression,
@@ -11,13 +11,16 @@ import csv
 import json
 from collections.abc import Iterable
 from functools import cache
+from itertools import product
 from statistics import fmean
 from typing import Any, NamedTuple
 
 from backend.settings import ROOT
+from backend.system.terminal import clear_progress
 from engine.core.warning_kinds import WarningKind
 from engine.run.batch import play_one
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
+from ringcast.research.progress import OnProgress, tracked
 from ringcast.research.system_sweeps import SEEDS, Document
 
 DATA = ROOT / "docs" / "figures" / "systems-battery.csv"
@@ -120,6 +123,7 @@ def measured(setting: Setting, seeds: Iterable[int]) -> dict[str, list[float]]:
 def _merit(setting: Setting) -> tuple[bool, float, float]:
     """Return a key that prefers no overload, then enough deliveries, and then the longest life of the first battery."""
     means = {name: fmean(sample) for name, sample in measured(setting, TUNING_SEEDS).items()}
+    clear_progress()
     print(*setting, *(f"{name} {x:.4g}" for name, x in means.items()), sep="\t", flush=True)  # noqa: T201
     return not means["overloaded"], min(means["delivered"], LEAST_DELIVERED), means["days"]
 
@@ -148,6 +152,7 @@ def published() -> dict[Setting, dict[str, dict[str, str]]]:
     return rows
 
 
-if __name__ == "__main__":
-    chosen = [tuned(name, rate) for rate in RATES_PER_S for name in CANDIDATES]
-    write_cells(DATA, [c for setting in chosen for c in cells(setting)])
+def measure(on_progress: OnProgress) -> list[Cell]:
+    """Tune each protocol for each rate, and simulate the best candidates with the reported seeds."""
+    steps = tracked(product(RATES_PER_S, CANDIDATES), on_progress)
+    return [c for rate, name in steps for c in cells(tuned(name, rate))]

@@ -1,18 +1,20 @@
 """Measures how much of PSVR 2's lead in docs/comparison.md is left with equal timers and without fallback flooding.
 
-`python -m ringcast.research.equal_terms` simulates both variants with the seeds of the figure `systems`.
+`ringcast study systems-equal-terms` simulates both variants with the seeds of the figure `systems`.
 
 PSVR keeps Ringcast's early renewals. Without its fallback, PSVR 2 still tries another neighbour if a publication is not
 acknowledged.
 """
 
+from itertools import product
 from typing import Any
 
 from backend.settings import ROOT
 from engine.run.batch import play_one, varied
 from engine.run.measure.columns import with_ratios
 from ringcast.research import system_sweeps as sweeps
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
+from ringcast.research.progress import OnProgress, tracked
 from ringcast.research.tuning import REPORTED_SEEDS, SCENARIO, candidates
 
 DATA = ROOT / "docs" / "figures" / "systems-equal-terms.csv"
@@ -46,5 +48,6 @@ def measured(setting: str, label: str) -> Cell:
     )
 
 
-if __name__ == "__main__":
-    write_cells(DATA, [measured(setting, label) for setting in SETTINGS for label in VARIANTS])
+def measure(on_progress: OnProgress) -> list[Cell]:
+    """Simulate both variants in all settings."""
+    return [measured(*step) for step in tracked(product(SETTINGS, VARIANTS), on_progress)]

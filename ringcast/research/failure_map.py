@@ -1,9 +1,9 @@
 """Defines the sweep behind the failure map in docs/comparison.md, and tests why most failures hurt PSVR.
 
-`python -m ringcast.research.failure_map sweep` prints the sweep document.
-`python -m ringcast.research.failure_map cause` simulates the same failures with two settings of PSVR. It prints the losses
+`ringcast study failure-map` prints the sweep document.
+`ringcast study failure-causes` simulates the same failures with two settings of PSVR. It prints the losses
 by the number of subscribers that get other ring positions, and for the times during and after the ring's renumbering.
-`python -m ringcast.research.failure_map count` writes how many failures are notable for each protocol of VARIANTS.
+`ringcast study failure-counts` writes how many failures are notable for each protocol of VARIANTS.
 
 Only 11 of the 210 failures are notable because they partition the network. PSVR's loss grows with the number of
 subscribers that get new positions, and is highest during the renumbering. Faster renewals mainly remove the loss after
@@ -11,7 +11,6 @@ it. The results are for one choice of publishers and subscribers.
 """
 
 import json
-import sys
 from collections.abc import Iterable, Iterator
 from statistics import fmean, median
 from typing import Any, NamedTuple
@@ -22,7 +21,8 @@ from engine.run.records.deliveries import Publication, tally
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast.research.equal_terms import VARIANTS as ON_EQUAL_TERMS
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
+from ringcast.research.progress import OnProgress, tracked
 from ringcast.research.tuning import TUNED
 
 NODES, SEEDS = [str(v) for v in range(210)], (1, 2)
@@ -84,6 +84,11 @@ def document() -> dict[str, Any]:
     }
 
 
+def text() -> str:
+    """Return the sweep document as JSON."""
+    return json.dumps(document())
+
+
 def _loss(publications: list[Publication]) -> float:
     cut_off, counts = sum(len(p.cut_off) for p in publications), tally(publications)
     return 1 - counts["delivered"] / (counts["expected"] + cut_off)
@@ -114,6 +119,11 @@ def counted(label: str) -> list[Cell]:
         cell(label, {}, "notable_failures", [sum(loss >= NOTABLE for loss in by_node)]),
         cell(label, {}, "lost_percent", [100 * loss for loss in by_node]),
     ]
+
+
+def measure(on_progress: OnProgress) -> list[Cell]:
+    """Return the counts of all variants."""
+    return [c for label in tracked(VARIANTS, on_progress) for c in counted(label)]
 
 
 class Outcome(NamedTuple):
@@ -180,15 +190,3 @@ def cause() -> Iterator[str]:
         yield f"  The ring's last change comes after a median of {median(x.settled_s for x in runs):g} s."
         yield f"  Before that change, {_lost(x.made(settled=False) for x in runs)}."
         yield f"  After that change, {_lost(x.made(settled=True) for x in runs)}."
-
-
-if __name__ == "__main__":
-    match sys.argv[1:]:
-        case ["sweep"]:
-            json.dump(document(), sys.stdout)
-        case ["cause"]:
-            sys.stdout.writelines(f"{line}\n" for line in cause())
-        case ["count"]:
-            write_cells(DATA, [c for label in VARIANTS for c in counted(label)])
-        case _:
-            sys.exit(__doc__)

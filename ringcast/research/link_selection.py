@@ -1,25 +1,21 @@
 """Measures how automatic link selection and early renewal affect PSVR's delivery ratio, for docs/traces.md.
 
-python -m ringcast.research.link_selection grenoble.k7.gz
-python -m ringcast.research.link_selection --table restarts
-python -m ringcast.research.link_selection --table mobility
+ringcast study link-selection grenoble.k7.gz
+ringcast study link-selection-restarts
+ringcast study link-selection-mobility
 
 `restarts` shows that a node which reboots or joins misses more publications with the selection than without it.
 `mobility` shows that thresholds harm where many nodes move fast, but help where one node moves slowly.
 """
 
-import sys
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
-from engine.argument_parser import Parser
-from engine.core.errors import ScenarioError
-from engine.networks.formats.format import Content
 from engine.run.batch import play_one
 from ringcast.research.bench.report import table
 from ringcast.research.figures.result import cell
-from ringcast.research.measured_links import BUSY, QUIET, read_trace, topologies
+from ringcast.research.measured_links import BUSY, QUIET, read, read_trace, topologies
+from ringcast.research.progress import OnProgress, tracked
 
 SEEDS = range(201, 216)
 """The thresholds of link selection were chosen with other seeds."""
@@ -153,33 +149,27 @@ def delivered(
     return f"{summary.mean:.1f} ±{summary.half:.1f}"
 
 
-def main() -> None:
-    """Measure PSVR's delivery ratio without and with automatic link selection and early renewal."""
-    parser = Parser(description=main.__doc__)
-    parser.add_argument("trace", type=Path, nargs="?", help="the Grenoble trace, for two more rows")
-    parser.add_argument("--table", choices=SMALL_TABLES, help="print this table of small networks instead")
-    arguments = parser.parse_args()
-    path, networks = arguments.trace, dict(NETWORKS)
-    if arguments.table and path:
-        parser.error("--table uses no trace")
-    if arguments.table:
-        cases, variants = SMALL_TABLES[arguments.table]
-        rows = [
-            [name, *(delivered([case], x, FEW_SEEDS, "interpreted") for x in variants.values())]
-            for name, case in cases.items()
-        ]
-        sys.stdout.write(table(["links", *variants], rows) + "\n")
-        return
-    try:
-        # With a trace, add a table row for a quiet and for a busy radio channel, with a network for each measurement round.
-        for channel in (QUIET, BUSY) if path else ():
-            ratios = read_trace(Content(path.read_bytes(), str(path), reads_k7=True), channel).ratios
+def small_table(name: str, on_progress: OnProgress) -> str:
+    """Return a table of SMALL_TABLES as Markdown."""
+    cases, variants = SMALL_TABLES[name]
+    rows = [
+        [title, *(delivered([case], x, FEW_SEEDS, "interpreted") for x in variants.values())]
+        for title, case in tracked(cases.items(), on_progress)
+    ]
+    return table(["links", *variants], rows)
+
+
+def networks_table(trace: str, on_progress: OnProgress) -> str:
+    """Return the table of NETWORKS as Markdown. `trace` is the name of a K7 file, or empty. Raises: ScenarioError"""
+    networks = dict(NETWORKS)
+    if trace:
+        content = read(trace)
+        # A quiet and a busy radio channel each get a row, with a network for each measurement round.
+        for channel in (QUIET, BUSY):
+            ratios = read_trace(content, channel).ratios
             networks[f"Grenoble, channel {channel}"] = [{"topology": x} for x in topologies(ratios)]
-    except (OSError, ScenarioError) as error:
-        parser.error(str(error))
-    rows = [[name, *(delivered(x, variant) for variant in VARIANTS.values())] for name, x in networks.items()]
-    sys.stdout.write(table(["links", *VARIANTS], rows) + "\n")
-
-
-if __name__ == "__main__":
-    main()
+    rows = [
+        [title, *(delivered(x, variant) for variant in VARIANTS.values())]
+        for title, x in tracked(networks.items(), on_progress)
+    ]
+    return table(["links", *VARIANTS], rows)

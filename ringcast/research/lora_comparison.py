@@ -1,6 +1,6 @@
 """Measures the LoRa results in docs/comparison.md and on the card of the prepared sweep `lora-hops`.
 
-`python -m ringcast.research.lora_comparison` writes the comparison's sweep, simulates all runs, and writes their means.
+`ringcast study systems-lora` simulates the shipped sweep, which `ringcast study systems-sweeps` writes from `document`.
 The settings of `system_sweeps` last four minutes and use periods of a second, which does not suit this radio.
 
 The protocols get half an hour to build their routes, and the results cover the second half hour. The air time includes
@@ -8,15 +8,15 @@ control overhead, but not the 2.4 % of tuned MPL's deliveries that come later. I
 more losses than the hop limit; its variant `only routers` is flooding without hellos.
 """
 
-import json
 from typing import Any
 
 from backend import examples
 from backend.settings import ROOT
 from engine.run.batch import play_one
 from engine.sweeps.rows import Rows
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
 from ringcast.research.figures.systems_runs import Runs, sweep
+from ringcast.research.progress import OnProgress, tracked
 from ringcast.research.system_sweeps import DEFAULT, SEEDS, TUNED_VARIANT, Document, label
 
 FILE = "protocols-lora"
@@ -75,12 +75,13 @@ def document() -> Document:
     }
 
 
-def measured(points: int) -> Runs:
+def measured(points: int, on_progress: OnProgress = lambda share: None) -> Runs:
     """Simulate the first `points` points of the shipped sweep."""
     grid, runs = sweep(FILE), Runs()
     numbers = range(points * grid.repetitions)
+    steps = tracked(numbers, on_progress)
     rows = (
-        play_one(grid.base, grid.run(k), "interpreted", judged=False, metrics=grid.metrics) for k in numbers
+        play_one(grid.base, grid.run(k), "interpreted", judged=False, metrics=grid.metrics) for k in steps
     )
     runs.add(FILE, map(Rows(grid).of, numbers, rows))
     return runs
@@ -104,12 +105,12 @@ def router_counts() -> list[int]:
     return list(examples.document(HOPS_FILE)["axes"][1]["values"])
 
 
-if __name__ == "__main__":
-    (examples.SWEEPS_FOLDER / f"{FILE}.json").write_text(json.dumps(document()) + "\n", encoding="utf-8")
-    results = measured(len(VARIANTS))
+def measure(on_progress: OnProgress) -> list[Cell]:
+    """Simulate all variants, and then the prepared sweep with each number of routers."""
+    results = measured(len(VARIANTS), on_progress)
     cells = [
         cell(p.system, {"sweep": FILE, "parameters": p.variant, "rate_per_s": ""}, m, results.values(p, m))
         for p in results.rows
         for m in METRICS
     ]
-    write_cells(DATA, cells + [c for routers in router_counts() for c in with_routers(routers)])
+    return cells + [c for routers in router_counts() for c in with_routers(routers)]

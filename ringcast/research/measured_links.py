@@ -1,12 +1,11 @@
 """Compares Ringcast's links with the links of a K7 trace, and the protocols' results on both. See docs/trust.md.
 
-    python -m ringcast.research.measured_links links grenoble.k7.gz
-    python -m ringcast.research.measured_links protocols grenoble.k7.gz
+    ringcast study measured-links grenoble.k7.gz
+    ringcast study measured-protocols grenoble.k7.gz
 
 The trace must be measured in rounds with pauses between them, in which each node in turn sends 100 frames.
 """
 
-import sys
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 from pathlib import Path
@@ -16,8 +15,9 @@ from typing import Any, NamedTuple, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from engine.argument_parser import Parser
+from backend.system.outputs import refusing
 from engine.core.errors import ScenarioError
+from engine.documents.wording import one_of
 from engine.networks.builtin import Builtin
 from engine.networks.formats.format import Content
 from engine.networks.formats.traces import k7
@@ -51,6 +51,12 @@ class Trace(NamedTuple):
 
     ratios: Ratios
     rssi: NDArray[np.float64]
+
+
+def read(name: str) -> Content:
+    """Return the content of a K7 file. Raises: ScenarioError"""
+    with refusing(name, f"a K7 trace with the channels {BUSY} and {QUIET}"):
+        return Content(Path(name).read_bytes(), name, reads_k7=True)
 
 
 def read_trace(content: Content, channel: int) -> Trace:
@@ -173,7 +179,7 @@ def link_table(content: Content) -> Iterator[str]:
     # Only links that have a signal strength in every round count.
     if (complete_rssi := rssi[:, ~np.isnan(rssi).any(axis=0)]).size:
         spread_db = np.median(complete_rssi.std(axis=0, ddof=1))
-        yield f"Median standard deviation of a link's signal strength on channel {QUIET}: {spread_db:.1f} dB"
+        yield f"\nMedian standard deviation of a link's signal strength on channel {QUIET}: {spread_db:.1f} dB"
 
 
 def topologies(ratios: Ratios, *, lossless: bool = False) -> list[dict[str, Any]]:
@@ -224,7 +230,13 @@ def simulate(file: str, system: str, networks: Sequence[dict[str, Any]]) -> tupl
 
 
 def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
-    """Yield Markdown tables of the protocols' results on generated and measured links, without and with link selection."""
+    """Yield Markdown tables of the protocols' results on generated and measured links, without and with link selection.
+
+    Without `systems`, the tables have the protocols SHOWN. Raises: ScenarioError
+    """
+    for system in systems:
+        if system not in SYSTEMS:
+            raise ScenarioError("--protocol", system, one_of(system, SYSTEMS), "not in the comparison")
     quiet, busy = (read_trace(content, channel).ratios for channel in (QUIET, BUSY))
     topologies_by_name = {
         "no loss": topologies(quiet, lossless=True),
@@ -236,7 +248,7 @@ def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
         # Flooding always runs, because the bytes of all protocols are given as a multiple of its bytes.
         results = {
             system: [simulate(file, system, networks) for networks in topologies_by_name.values()]
-            for system in dict.fromkeys(("flooding", *systems))
+            for system in dict.fromkeys(("flooding", *(systems or SHOWN)))
             if Point(file, system, DEFAULT) in points(file)
         }
         rows = []
@@ -247,29 +259,5 @@ def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
                 for (delivered, sent_bytes), (_, flooding_bytes) in pairs
             ]
             rows.append([PROTOCOLS[system].title, *texts])
-        yield f"{SETTINGS[file].heading}: delivered, % (bytes as a multiple of flooding's)"
-        yield table(["protocol", *topologies_by_name], rows)
-
-
-def main() -> None:
-    """Compare Ringcast's links, or the protocols' results on them, with a K7 trace."""
-    parser = Parser(description=main.__doc__)
-    parser.add_argument("what", choices=("links", "protocols"))
-    parser.add_argument("trace", type=Path, help=f"a K7 trace with the channels {BUSY} and {QUIET}")
-    parser.add_argument(
-        "--protocol", action="append", choices=SYSTEMS, help=f"repeatable (default: {', '.join(SHOWN)})"
-    )
-    args = parser.parse_args()
-    try:
-        content = Content(args.trace.read_bytes(), str(args.trace), reads_k7=True)
-        parts = (
-            link_table(content) if args.what == "links" else protocol_tables(content, args.protocol or SHOWN)
-        )
-        for part in parts:
-            sys.stdout.write(f"{part}\n\n")
-    except (OSError, ScenarioError) as error:
-        parser.error(str(error))
-
-
-if __name__ == "__main__":
-    main()
+        yield f"{SETTINGS[file].heading}: delivered, % (bytes as a multiple of flooding's)\n"
+        yield table(["protocol", *topologies_by_name], rows) + "\n"

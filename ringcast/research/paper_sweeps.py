@@ -1,7 +1,6 @@
 """Measures the results of the prepared sweeps that repeat experiments of the PSVR paper, for their cards and the manual.
 
-`python -m ringcast.research.paper_sweeps` simulates all runs, and writes their means. Names of sweeps as arguments
-restrict it to these sweeps.
+`ringcast study sweep-NAME` simulates all runs of the sweep NAME, and writes their means.
 
 The figure `psvr-7` averages each network's percentage, 100·B/A − 100, whereas the chart of `psvr-fig7` compares the means.
 With one subscriber and mean degree 8, this sweep gives PSVR +56.8 % and +56.0 %, respectively. The confidence intervals of
@@ -13,7 +12,6 @@ how Shen's subscriptions end, so Ringcast removes them with the regular exchange
 favours PSVR 2, whose lower layers repeat their state less often by default.
 """
 
-import sys
 from pathlib import Path
 from statistics import fmean
 from typing import Any
@@ -25,8 +23,9 @@ from engine.run.measure.columns import with_ratios
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep
 from engine.sweeps.static_runs import play_routes
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
 from ringcast.research.figures.systems_runs import sweep
+from ringcast.research.progress import OnProgress, tracked
 
 FIG_7, FIG_8, CHANGES = FILES = ("psvr-fig7", "psvr-fig8", "subscription-changes")
 PER_PUBLISHER = "Tree per publisher"
@@ -71,9 +70,10 @@ def measured(file: str, setting: int, engine: str = "compiled") -> list[Cell]:
     return cells
 
 
-def _cells(name: str) -> list[Cell]:
+def measure(name: str, on_progress: OnProgress) -> list[Cell]:
     """Return all results of a sweep."""
-    return [c for setting in range(sweep(name).points // len(labels(name))) for c in measured(name, setting)]
+    settings = range(sweep(name).points // len(labels(name)))
+    return [c for setting in tracked(settings, on_progress) for c in measured(name, setting)]
 
 
 def _rows(grid: Sweep, point: int, engine: str) -> list[dict[str, Any]]:
@@ -82,8 +82,3 @@ def _rows(grid: Sweep, point: int, engine: str) -> list[dict[str, Any]]:
     if grid.method == "routes":
         return [with_ratios(play_routes(load_scenario(document))) for document in documents]
     return [with_ratios(play_one(document, {}, engine, judged=False)) for document in documents]
-
-
-if __name__ == "__main__":
-    for name in sys.argv[1:] or FILES:
-        write_cells(data(name), _cells(name))

@@ -2,11 +2,11 @@
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
+lazy import matplotlib as mpl
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure
 
 GREY = "#555555"
 SETTINGS: Any = {"svg.fonttype": "none", "svg.hashsalt": "ringcast", "font.size": 10}
@@ -16,9 +16,6 @@ def save(
     path: Path, size: tuple[float, float], draw: Callable[[Figure], None], description: str | None = None
 ) -> None:
     """Draw a figure and save it as SVG, with the description in its metadata."""
-    import matplotlib as mpl  # takes half a second, which most commands do not need
-    from matplotlib.figure import Figure
-
     with mpl.rc_context(SETTINGS):
         figure = Figure(figsize=size, layout="constrained")
         draw(figure)

@@ -1,4 +1,4 @@
-"""Defines the sweeps that compare all protocols. Running this module writes them into examples/sweeps.
+"""Defines the sweeps that compare all protocols. `ringcast study systems-sweeps --out examples/sweeps` writes them.
 
 Each sweep varies the tuning scenario, with other seeds. Each protocol runs with its defaults, and again with its tuned
 parameters if those differ.
@@ -10,9 +10,10 @@ would help the protocols that send unicasts. AODV and MPL have no judge, and so 
 
 import json
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any, NamedTuple
 
-from backend.examples import SWEEPS_FOLDER
+from backend.system.outputs import examine_folder
 from engine.registry import PROTOCOLS
 from engine.run.batch import varied
 from ringcast.research.tuning import SCENARIO, SYSTEMS, TUNED, routing
@@ -188,6 +189,13 @@ def document(file: str) -> Document:
     }
 
 
-if __name__ == "__main__":
-    for file in SETTINGS:
-        (SWEEPS_FOLDER / f"{file}.json").write_text(json.dumps(document(file)) + "\n", encoding="utf-8")
+def write(folder: Path, others: Mapping[str, Document]) -> list[Path]:
+    """Write the sweep of each setting, and the sweeps `others` by name, and return the files. Raises: ScenarioError"""
+    sweeps = {
+        f"{name}.json": x for name, x in {**{file: document(file) for file in SETTINGS}, **others}.items()
+    }
+    examine_folder(folder, *sweeps)
+    folder.mkdir(parents=True, exist_ok=True)
+    for name, sweep in sweeps.items():
+        (folder / name).write_text(json.dumps(sweep) + "\n", encoding="utf-8", newline="")
+    return [folder / name for name in sweeps]

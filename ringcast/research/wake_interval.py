@@ -1,15 +1,11 @@
-"""Measures the results on the card of the prepared sweep `wake-interval`.
+"""Measures the results on the card of the prepared sweep `wake-interval`, for `ringcast study wake-interval`."""
 
-`python -m ringcast.research.wake_interval` simulates all runs, and writes their means.
-"""
-
-from backend.settings import ROOT
 from engine.run.batch import play_one
-from ringcast.research.figures.result import Cell, cell, write_cells
+from ringcast.research.figures.result import Cell, cell
 from ringcast.research.figures.systems_runs import sweep
+from ringcast.research.progress import OnProgress, tracked
 
 FILE = "wake-interval"
-DATA = ROOT / "docs" / "figures" / f"{FILE}.csv"
 
 
 def measured(point: int) -> list[Cell]:
@@ -29,5 +25,6 @@ def measured(point: int) -> list[Cell]:
     return [cell(values["protocol"]["name"], axes, metric, sample) for metric, sample in samples.items()]
 
 
-if __name__ == "__main__":
-    write_cells(DATA, [c for point in range(sweep(FILE).points) for c in measured(point)])
+def measure(on_progress: OnProgress) -> list[Cell]:
+    """Simulate all points of the sweep."""
+    return [c for point in tracked(range(sweep(FILE).points), on_progress) for c in measured(point)]

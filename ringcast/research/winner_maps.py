@@ -1,7 +1,7 @@
 """Measures where PSVR wins: the three ready winner maps, on their ideal radio and on IEEE 802.15.4.
 
-`python -m ringcast.research.winner_maps DIR` runs the six sweeps with `ringcast sweep`, and writes the engine's verdicts.
-It keeps the runs in DIR, so a second call continues them. Further arguments, such as `--master`, go to `ringcast sweep`.
+`ringcast study winner-maps --out DIR` runs the six sweeps with `ringcast sweep`, and writes the engine's verdicts.
+It keeps the runs in DIR, so a second call continues them.
 
 On IEEE 802.15.4 there is no shadowing, and the traffic starts 48 s later, so that lost subscriptions have been repaired.
 In the dense networks of the second map, the fastest timers make the ring overload that radio.
@@ -20,6 +20,8 @@ from typing import Any
 from backend import examples
 from backend.jobs.decisions import decision
 from backend.settings import ROOT
+from backend.system.extras import MissingExtra
+from backend.system.platforms import spark_problem
 from engine import ENGINE_VERSION
 from engine.registry import PROTOCOLS
 from engine.sweeps.decision.answer import Decision
@@ -123,27 +125,24 @@ def lead(winner: Row) -> float:
     return -100 * float(winner["margin"])
 
 
-def _measured(name: str, radio: str, folder: Path, options: Sequence[str]) -> Iterator[Row]:
+def _measured(name: str, radio: str, folder: Path, master: str | None) -> Iterator[Row]:
     out = folder / f"{name}-{radio}"
-    command = [sys.executable, "-P", "-m", "spark_batch", "sweep", "-", "--out", str(out), *options]
-    subprocess.run(
-        command + ["--resume"] * out.exists(), input=json.dumps(document(name, radio)).encode(), check=True
-    )
+    command = [sys.executable, "-P", "-m", "spark_batch", "sweep", "-", "--out", str(out)]
+    command += ["--resume"] * out.exists() + ([] if master is None else ["--master", master])
+    if code := subprocess.run(
+        command, input=json.dumps(document(name, radio)).encode(), check=False
+    ).returncode:
+        raise SystemExit(code)  # the sweep has printed its error
     return rows(name, radio, decision(folder, out.name, None))
 
 
-def main(folder: str, *options: str) -> None:
-    """Run the sweeps that `folder` lacks, and write DATA."""
-    table = [
-        row for name, radio in product(MAPS, RADIOS) for row in _measured(name, radio, Path(folder), options)
-    ]
-    with DATA.open("w", newline="", encoding="utf-8") as file:
+def write(folder: Path, master: str | None) -> Path:
+    """Run the sweeps that `folder` lacks, write their verdicts into it, and return that file."""
+    if problem := spark_problem():
+        raise MissingExtra(f"study winner-maps {problem}")
+    table = [row for name, radio in product(MAPS, RADIOS) for row in _measured(name, radio, folder, master)]
+    with (folder / DATA.name).open("w", newline="", encoding="utf-8") as file:
         writer = csv.DictWriter(file, list(table[0]), lineterminator="\n")
         writer.writeheader()
         writer.writerows(table)
-
-
-if __name__ == "__main__":
-    if len(sys.argv) < 2:
-        sys.exit(__doc__)
-    main(*sys.argv[1:])
+    return folder / DATA.name

@@ -159,7 +159,7 @@ def test_the_lora_card_has_results_that_its_sweep_still_gives():
     assert lora.HOP_LIMIT in examples.document(lora.HOPS_FILE)["axes"][0]["values"]
     for found in lora.with_routers(lora.router_counts()[1]):
         stored = card_parts.mean(lora.DATA.stem, metric=found.metric, **found.axes)
-        assert found.mean == pytest.approx(stored, rel=1e-5), "python -m ringcast.research.lora_comparison"
+        assert found.mean == pytest.approx(stored, rel=1e-5), "ringcast study systems-lora"
 
 
 @pytest.mark.parametrize("protocol", ["flooding", "single-tree"])
@@ -179,7 +179,7 @@ def test_sleeping_longer_stops_paying_although_no_point_is_overloaded_or_deliver
 def test_the_card_of_the_wake_interval_has_results_that_its_sweep_still_gives():
     for found in wake.measured(point=15):  # the tree at the longest interval is the first to get a warning
         stored = card_parts.mean(wake.FILE, series=found.series, metric=found.metric, **found.axes)
-        assert found.mean == pytest.approx(stored, rel=1e-5), "python -m ringcast.research.wake_interval"
+        assert found.mean == pytest.approx(stored, rel=1e-5), "ringcast study wake-interval"
 
 
 @pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])

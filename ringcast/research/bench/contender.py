@@ -16,6 +16,8 @@ from engine.plugins import load
 from engine.registry import as_tuple, parameters, protocol
 from ringcast.research.bench.plain_beacons import Beacons
 from ringcast.research.bench.workload import DELAY_S, SEED, TREE_ALONE, connect
+lazy from engine.compiled.simulator import CompiledSimulator
+lazy from ringcast.research.bench import simpy_nodes
 
 MAX_DEPTH = 30  # hops: more than twice the depth of these networks' trees
 PUBLICATION_INTERVAL_S = 10.0
@@ -35,8 +37,6 @@ class Engine:
         par = as_tuple(spec, {p.name: p.default for p in spec.all_params()} | values)
         self.sim: engine.Engine
         if kind == "compiled":
-            from engine.compiled.simulator import CompiledSimulator  # numba takes half a second to import
-
             self.sim = CompiledSimulator(spec, peers, par, root=0, seed=SEED, delay_s=DELAY_S)
         else:
             self.sim = Simulator(spec, peers, par, root=0, seed=SEED, delay_s=DELAY_S)
@@ -100,8 +100,6 @@ class Simpy:
     """SimPy on the beacon workload."""
 
     def __init__(self, kind: str, peers: Peers) -> None:
-        from ringcast.research.bench import simpy_nodes
-
         self.nodes = (simpy_nodes.lean if kind == "lean" else simpy_nodes.idiomatic)(peers)
 
     @property

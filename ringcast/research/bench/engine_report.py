@@ -2,15 +2,13 @@
 
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure
 
 from ringcast.research.bench.race import Result
 from ringcast.research.bench.report import PAGE, replace_section, table, three_digits
 from ringcast.research.plots import GREY, save, style_axes
-
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
 
 MARK = "ringcast bench engine --write docs"
 LONG_NODES = 1000

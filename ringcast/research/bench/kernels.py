@@ -12,6 +12,8 @@ from dataclasses import dataclass, field
 from statistics import median
 from typing import Any
 
+lazy import networkx as nx
+
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.kernels.studies import WAYS, gains, workload
@@ -54,7 +56,6 @@ def kernel(degree: int, seeds: Sequence[int], ways: Sequence[str] = COMPARED_WAY
 
 def networkx_cases(degree: int, seeds: Sequence[int]) -> list[tuple[Any, set[int], list[int]]]:
     """Return (graph, subscribers, publishers) for networkx, with the same networks and workloads as the kernel."""
-    import networkx as nx
 
     cases = []
     for seed in seeds:

@@ -14,6 +14,8 @@ from importlib import import_module
 from struct import Struct
 from typing import Any
 
+lazy from backend.real.node import Node
+
 TOPIC = "bench"
 PAYLOAD = Struct("!d24x")
 """32 bytes, which begin with the time of publishing."""
@@ -24,7 +26,6 @@ Publish = Callable[[bytes], Awaitable[None]]
 
 async def _ringcast(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
     """Start a Ringcast node and return its publish function. If the node is the sink, it passes payloads to `arrived`."""
-    from backend.real.node import Node
 
     node = await stack.enter_async_context(Node(name=str(me["k"]), listen=me["port"], peers=me["peers"]))
 

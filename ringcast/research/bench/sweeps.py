@@ -22,6 +22,7 @@ from engine.sweeps.metrics import need_judges
 from engine.sweeps.rows import Rows
 from ringcast.research.bench.harness import add_write_option, machine_and_table
 from ringcast.research.bench.report import publish, three_digits
+lazy from engine.compiled.simulator import CompiledSimulator
 
 MARK = "ringcast bench sweeps --write docs"
 EXAMPLES = ("density", "subscription-changes", "psvr-fig8", "protocols-root")
@@ -84,7 +85,6 @@ def sample(runs: int, size: int) -> list[int]:
 @contextmanager
 def _timed_loop() -> Iterator[list[float]]:
     """Yield a list that gets the CPU seconds of each call of the compiled loop."""
-    from engine.compiled.simulator import CompiledSimulator  # with numba, which --help does not need
 
     seconds, advance = list[float](), CompiledSimulator.call_loop
 

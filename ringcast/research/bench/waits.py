@@ -13,6 +13,7 @@ import subprocess
 import sys
 import threading
 import time
+import tomllib
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
@@ -62,10 +63,12 @@ class Took(NamedTuple):
 
 
 class Version:
-    """The sources of a version of Ringcast, with a cache of its own in the folder `scratch`."""
+    """The sources of a version of Ringcast and its entry point, with a cache of its own in the folder `scratch`."""
 
-    def __init__(self, sources: Path, scratch: str) -> None:
+    def __init__(self, sources: Path, entry_point: str, scratch: str) -> None:
         self.sources, self.scratch, self.cache = sources, scratch, mkdtemp(dir=scratch)
+        module, _, function = entry_point.partition(":")
+        self.launcher = f"import sys; from {module} import {function}; sys.exit({function}())"
 
     def _start(self, words: tuple[str, ...], cold: bool, **options: Any) -> subprocess.Popen[bytes]:
         """Start a `ringcast` command of this version. With `cold`, its cache of compiled code is empty."""
@@ -76,7 +79,7 @@ class Version:
             "RINGCAST_DATA": mkdtemp(dir=self.scratch),
             "RINGCAST_COMPILE_AHEAD": "0",
         }
-        return subprocess.Popen([sys.executable, "-P", "-m", "ringcast", *words], env=env, **options)
+        return subprocess.Popen([sys.executable, "-P", "-c", self.launcher, *words], env=env, **options)
 
     def command(self, *words: str, document: object = None, cold: bool = False) -> Took:
         """Time the `ringcast` command `words`, which reads `document` from standard input. Raises ScenarioError.
@@ -121,6 +124,18 @@ class Version:
                 return asyncio.run(_click(Browser(url_match[0], ssl.create_default_context())))
             finally:
                 server.terminate()
+
+
+def _entry_point(clone: Path) -> str:
+    """Return the function that a clone declares as its command, as `module:function`. Raises: ScenarioError"""
+    try:
+        return str(
+            tomllib.loads((clone / "pyproject.toml").read_text("utf-8"))["project"]["scripts"]["ringcast"]
+        )
+    except OSError, ValueError, KeyError:
+        raise ScenarioError(
+            "--against", str(clone), "a clone of Ringcast", "no sources in this folder"
+        ) from None
 
 
 def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
@@ -218,19 +233,15 @@ def cells(own: Took, other: Took | None = None) -> list[str]:
 
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print its table. Raises ScenarioError, MissingExtra."""
-    # The first version is this source tree.
-    sources = [Path(__file__).parents[3]]
+    # The first version is this source tree, which has no pyproject.toml if it is installed.
+    sources = [(Path(__file__).parents[3], "ringcast.cli:main")]
     if args.against is not None:
-        if not (args.against / "backend" / "cli").is_dir():
-            raise ScenarioError(
-                "--against", str(args.against), "a clone of Ringcast", "no sources in this folder"
-            )
-        sources.append(args.against.resolve())
+        sources.append((args.against.resolve(), _entry_point(args.against)))
     if "sweep" in args.only:
         require("spark", "bench waits")
     rows = []
     with TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
-        versions = [Version(folder, scratch) for folder in sources]
+        versions = [Version(*source, scratch) for source in sources]
         show_progress("compiling ")
         for version in versions:  # fills its cache; timing the compiler needs only Python's bytecode cache
             version.run(0.001, "interpreted" if args.only == ["compile"] else "compiled")

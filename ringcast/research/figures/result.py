@@ -6,7 +6,9 @@ import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
+
+lazy from matplotlib.figure import Figure
 
 from engine import ENGINE_VERSION
 from engine.run.measure.percentiles import percentile
@@ -14,9 +16,6 @@ from engine.run.measure.reach import Reach, Standing, standings
 from engine.sweeps.statistics import interval
 from engine.sweeps.student_t import half_width
 from ringcast.research.plots import save
-
-if TYPE_CHECKING:
-    from matplotlib.figure import Figure
 
 QUANTILES = (0.05, 0.25, 0.5, 0.75, 0.95)
 UNDETERMINED = "undetermined"

@@ -1,16 +1,13 @@
 """Compares all protocols on the same networks, with the same traffic and faults. No paper has this comparison.
 
 The runs are those of the shipped sweeps `protocols*.json`. `measure` runs them.
-`python -m ringcast.research.figures.systems RESULTS OUT` makes the same files from the folders of `ringcast sweep`, which
-are in RESULTS and named like the documents.
+`ringcast study systems RESULTS --out DIR` makes the same files from the folders of `ringcast sweep`, which are in RESULTS
+and named like the documents.
 """
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from backend.system.outputs import output_folder
-from engine.argument_parser import Parser
-from engine.core.errors import ScenarioError
 from engine.run.batch import play_one
 from engine.sweeps import Folder
 from engine.sweeps.metrics import need_judges
@@ -87,19 +84,9 @@ def _break_even(runs: Runs) -> Iterator[Cell]:
                 yield _cell(point, metric, sample)
 
 
-def main() -> None:
-    """Write the figure from the results of the sweeps."""
-    parser = Parser(description=main.__doc__)
-    parser.add_argument("results", type=Path, help=f"a folder with the folders {', '.join(SETTINGS)}")
-    parser.add_argument("out", type=output_folder, help="folder for the files")
-    args, runs = parser.parse_args(), Runs()
-    try:
-        for file in SETTINGS:
-            runs.read(file, Folder(args.results / file))
-    except ScenarioError as error:
-        parser.error(str(error))
-    result(runs).write(args.out, "systems")
-
-
-if __name__ == "__main__":
-    main()
+def from_sweeps(results: Path, out: Path) -> list[Path]:
+    """Write the figure from the sweeps' folders in `results`, and return its files. Raises: ScenarioError"""
+    runs = Runs()
+    for file in SETTINGS:
+        runs.read(file, Folder(results / file))
+    return result(runs).write(out, "systems")

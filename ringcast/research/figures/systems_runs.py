@@ -14,6 +14,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
 from ringcast.research.figures.result import standings_by_delivery
 from ringcast.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
+lazy from backend.jobs import parquet, results  # pyarrow is optional, and simulating does not need it
 
 VARIANTS = (DEFAULT, TUNED_VARIANT)
 REACH = "reach"
@@ -127,8 +128,6 @@ class Runs:
 
     def read(self, file: str, folder: Folder) -> None:
         """Take the results of `ringcast sweep`. Raises ScenarioError unless they are all those of this sweep."""
-        from backend.jobs import parquet, results  # pyarrow is optional, and simulating does not need it
-
         if folder.sweep_id() != sweep_id(sweep(file)) or not folder.done:
             allowed = f"all results of examples/sweeps/{file}.json"
             raise ScenarioError("folder", str(folder.path), allowed, "not the results of this sweep")

@@ -10,7 +10,6 @@ from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.registry import protocol, protocols
 
-OnProgress = Callable[[float], None]
 Document = dict[str, Any]
 MOST_NODES = 60
 CASES_PER_BATCH = 50  # progress is reported after each batch

@@ -11,10 +11,10 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.run.batch import run_batch, varied
+from ringcast.research.progress import OnProgress
 from ringcast.research.studies.common import (
     CASES_PER_BATCH,
     Document,
-    OnProgress,
     Outcome,
     histogram,
     node_count,

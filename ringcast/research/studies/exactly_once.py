@@ -11,10 +11,10 @@ from typing import Any
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 from engine.run.batch import run_batch, varied
+from ringcast.research.progress import OnProgress
 from ringcast.research.studies.common import (
     CASES_PER_BATCH,
     Document,
-    OnProgress,
     Outcome,
     node_count,
     random_nodes,

@@ -12,7 +12,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
-from ringcast.research.studies.common import Document, OnProgress, Outcome, select_protocols
+from ringcast.research.progress import OnProgress
+from ringcast.research.studies.common import Document, Outcome, select_protocols
 from ringcast.research.studies.joins import (
     MAX_ROUNDS,
     join_case,

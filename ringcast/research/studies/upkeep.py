@@ -13,7 +13,8 @@ from engine.run.batch import results, varied
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast.research.common_scenario import BASE, SETTINGS, WALKING
-from ringcast.research.studies.common import Document, OnProgress, Outcome, select_protocols
+from ringcast.research.progress import OnProgress
+from ringcast.research.studies.common import Document, Outcome, select_protocols
 from ringcast.research.tuning import quiet_tree
 
 SITUATIONS: dict[str, dict[str, Any]] = {

@@ -30,6 +30,10 @@ def test_the_python_example_runs_with_the_installed_package(installed: Environme
     installed.check_example()
 
 
+def test_a_study_finds_its_stored_data_in_the_installed_package(installed: Environment) -> None:
+    assert "(83.8–91.2)" in installed.run(installed.ringcast, "study", "contikimac")
+
+
 def test_the_installed_package_has_a_py_typed_marker(installed: Environment) -> None:
     package = Path(installed.run(installed.python, "-c", "import ringcast; print(ringcast.__file__)")).parent
     assert package.is_relative_to(installed.folder)

@@ -7,12 +7,14 @@ from ringcast.research.bench import main, waits
 
 
 @pytest.mark.slow
-def test_the_waits_benchmark_also_runs_another_version_and_adds_ratio_columns(tmp_path, monkeypatch):
-    package = tmp_path / "other" / "backend" / "cli"
+@pytest.mark.parametrize("name", ["backend", "ringcast"])  # the command of 3.0.0 is in `backend`
+def test_the_waits_benchmark_also_runs_another_version_and_adds_ratio_columns(tmp_path, monkeypatch, name):
+    package = tmp_path / "other" / name
     package.mkdir(parents=True)
-    (package.parent / "__init__.py").touch()
-    (package / "__main__.py").write_text(
-        f"import sys; print(sys.argv[1], file=open({str(tmp_path / 'calls')!r}, 'a'), flush=True)"
+    (package.parent / "pyproject.toml").write_text(f'[project.scripts]\nringcast = "{name}.cli:main"')
+    (package / "__init__.py").touch()
+    (package / "cli.py").write_text(
+        f"import sys\ndef main(): print(sys.argv[1], file=open({str(tmp_path / 'calls')!r}, 'a'), flush=True)"
     )
     monkeypatch.setitem(waits.PARTS, "compile", lambda: [("help", lambda version: version.command("--help"))])
     options = ["--only", "compile", "--repeat", "2", "--against", tmp_path / "other", "--write", tmp_path]

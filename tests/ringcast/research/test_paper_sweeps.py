@@ -17,7 +17,7 @@ from ringcast.research import paper_sweeps as papers
 from ringcast.research.figures import psvr_7, psvr_8, psvr_8_claims
 from ringcast.research.figures.systems_runs import sweep
 
-REGENERATE = "python -m ringcast.research.paper_sweeps"
+REGENERATE = "ringcast study sweep-NAME --out docs/figures"
 
 
 def rows_of(path):
@@ -92,8 +92,8 @@ def test_the_stored_results_are_results_that_the_sweep_still_gives(file, setting
     assert_stored(file, papers.measured(file, setting))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.long) for seed in range(2, 11))])
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(1, 11))
 def test_most_of_ringps_losses_under_churn_come_from_how_we_refill_an_expired_entry(seed, monkeypatch):
     def lost():
         changes = {"protocol": {"name": "ringps"}, "workload.churn_per_s": 1, "seed": seed}

@@ -12,13 +12,17 @@ from engine import registry
 from engine.core.rng import Stream
 from engine.networks.topology import load_topology
 from ringcast.cli import main
-from ringcast.research.studies import STUDIES, upkeep
+from ringcast.research.catalogue import STUDIES, Request
+from ringcast.research.studies import upkeep
 from ringcast.research.studies.common import Outcome, histogram, node_count, random_topology
+from tests.engine.support import long_unless
 
 
 def study(name: str, cases: int, *protocols: str) -> Outcome:
     """Run a study for one protocol with seed 1 on one thread, and return its outcome."""
-    (outcome,) = STUDIES[name](cases, 1, 1, list(protocols), lambda share: None)
+    (outcome,) = STUDIES[name].run(
+        Request(name, lambda share: None, cases=cases, threads=1, protocol=protocols)
+    )
     return outcome
 
 
@@ -43,7 +47,7 @@ def test_the_convergence_study_finds_that_every_case_becomes_legitimate(protocol
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr", "sf"])
+@pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "sf")])
 def test_the_exactly_once_study_finds_no_violation_in_converged_networks(protocol: str) -> None:
     outcome = study("exactly-once", 15, protocol)
     assert outcome.failed == []

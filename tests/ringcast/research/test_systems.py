@@ -53,7 +53,7 @@ def mean(system, metric, file=FIRST, variant="default", rate=""):
 @pytest.mark.parametrize("file", SETTINGS)
 def test_the_comparison_sweeps_are_up_to_date_and_avoid_the_tuning_seeds(file):
     assert examples.document(file) == system_sweeps.document(file), (
-        "python -m ringcast.research.system_sweeps"
+        "ringcast study systems-sweeps --out examples/sweeps"
     )
     seeds = {sweep(file).seed(run) for run in range(sweep(file).repetitions)}
     assert len(seeds) >= 30
@@ -332,7 +332,7 @@ MANAGED, ONLY_ROUTERS = ("managed-flooding", "default"), ("managed-flooding", "o
 
 
 def test_the_manual_quotes_the_published_results_on_lora():
-    assert examples.document(lora.FILE) == lora.document(), "python -m ringcast.research.lora_comparison"
+    assert examples.document(lora.FILE) == lora.document(), "ringcast study systems-sweeps"
     quotes = {
         "Its delay is {delay_s:.0f} s": ("mpl", "tuned"),
         "It delivers {delivered:.0f} %, and a publication takes {air_time_s:.1f} s": ("mpl", "tuned"),

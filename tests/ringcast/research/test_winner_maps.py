@@ -87,6 +87,4 @@ def test_the_stored_verdict_of_a_cell_is_what_its_runs_still_give(name, radio):
     runs = list(map(Player(sweep).row, range(sweep.runs)))
     answer = decide(sweep, sweep.goal, lambda names: [{key: [run.get(key) for run in runs] for key in names}])
     found = list(maps.rows(name, radio, answer))
-    assert found == stored(name, radio)[found[0]["x"], found[0]["y"]], (
-        "python -m ringcast.research.winner_maps DIR"
-    )
+    assert found == stored(name, radio)[found[0]["x"], found[0]["y"]], "ringcast study winner-maps --out DIR"

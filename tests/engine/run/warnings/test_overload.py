@@ -3,7 +3,6 @@
 import re
 import sys
 import warnings
-from pathlib import Path
 
 import pytest
 
@@ -14,9 +13,10 @@ from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from ringcast import Protocol, Publication, message
+from ringcast.research import meshtasticator
 from tests.engine.support import document_of, play, publish
 
-TOWN = Path(__file__).parents[2] / "protocols" / "meshtasticator" / "town-20.csv"
+TOWN = meshtasticator.FOLDER / "town-20.csv"
 SLOW_RADIO = {
     "kind": "log-distance",
     "mac": "simple",
