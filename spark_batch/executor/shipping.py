@@ -1,7 +1,7 @@
 """Sends Ringcast's code to workers on other machines, as a zip file in the task that is unpacked once per machine.
 
-The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. The folder of the sources is
-named by a hash of its content. `worker_check` says which Python and packages the workers need.
+The zip holds the sources of `engine`, `spark_batch` and the Python API, and their compiled code. The folder of the sources
+is named by a hash of its content. `worker_check` says which Python and packages the workers need.
 
 The folders are temporary files, which cleaners delete one by one. So every task compares them with the zip first.
 """
@@ -28,6 +28,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PACKAGES = ("engine", "ringcast", "spark_batch")
+LEFT_OUT = ("ringcast/__main__.py", "ringcast/cli/", "ringcast/research/")
+"""Workers run no command. They keep the whole Python API, because a plug-in's file may import any of its names."""
 ZIP_TIME = (2020, 1, 1, 0, 0, 0)
 PYC_HEADER = 16
 POLL_S = 0.1
@@ -61,13 +63,14 @@ def pack_sources() -> bytes:
 
 
 def _zip(base: Path, folders: tuple[str, ...] = (".",)) -> bytes:
-    """Return a reproducible zip of these folders below `base`, without bytecode and lock files."""
+    """Return a reproducible zip of these folders below `base`, without bytecode, lock files and LEFT_OUT."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w") as archive:
         for path in sorted(path for folder in folders for path in (base / folder).rglob("*")):
-            if path.is_file() and "__pycache__" not in path.parts and path.suffix != ".lock":
-                info = zipfile.ZipInfo(path.relative_to(base).as_posix(), ZIP_TIME)
-                archive.writestr(info, path.read_bytes(), zipfile.ZIP_DEFLATED)
+            name = path.relative_to(base).as_posix()
+            is_unneeded = "__pycache__" in path.parts or path.suffix == ".lock" or name.startswith(LEFT_OUT)
+            if path.is_file() and not is_unneeded:
+                archive.writestr(zipfile.ZipInfo(name, ZIP_TIME), path.read_bytes(), zipfile.ZIP_DEFLATED)
     return out.getvalue()
 
 

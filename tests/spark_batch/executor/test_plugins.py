@@ -63,8 +63,9 @@ def test_a_protocol_defined_in_a_notebook_is_sent_to_the_workers_by_value(sessio
 
 
 @pytest.mark.slow
-def test_the_sources_sent_to_a_cluster_include_ringcast_declare():
-    assert (shipping.unpack(shipping.pack_sources()) / "ringcast" / "declare.py").is_file()
+def test_the_sources_sent_to_a_cluster_include_ringcast_declare_but_no_command():
+    names = {path.name for path in (shipping.unpack(shipping.pack_sources()) / "ringcast").iterdir()}
+    assert names & {"declare.py", "cli", "research"} == {"declare.py"}
 
 
 @pytest.mark.slow
