@@ -1,5 +1,5 @@
-"""This package contains the web server, the command line and the research tools, which use the engine.
+"""This package is the web server: HTTP, live sessions, sweep jobs, lessons, storage and real nodes.
 
-`http`, `live` and `jobs` form the server. `cli` is the command line, and `research` has the benchmarks, figures and
-studies. docs/architecture.md shows how they work together.
+The command line and the Python API in `ringcast` also use its examples, settings and system utilities.
+docs/architecture.md shows how the parts work together.
 """

@@ -69,6 +69,16 @@ def test_a_users_file_that_shadows_our_package_is_reported_and_not_executed(file
     assert done.stdout == ""
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("file", ["engine.py", "backend.py"])
+def test_the_command_as_a_module_reports_a_users_file_that_shadows_our_package(file, tmp_path):
+    (tmp_path / file).write_text("print('was run')")
+    command = [sys.executable, "-m", "ringcast", "--version"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert f"{tmp_path / file} hides Ringcast's own package" in done.stderr
+    assert done.stdout == ""
+
+
 def test_an_already_imported_module_that_shadows_our_package_is_reported(tmp_path):
     (tmp_path / "engine.py").touch()
     assert (

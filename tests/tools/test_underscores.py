@@ -81,7 +81,7 @@ def members_of(cls):
 
 
 def test_only_the_public_package_has_modules_with_an_underscore(sources):
-    paths = (PurePosixPath(path) for path in sources if not path.startswith("ringcast/"))
+    paths = (path for path in map(PurePosixPath, sources) if path.parent != PurePosixPath("ringcast"))
     assert [str(path) for path in paths if any(map(has_underscore, path.parts))] == []
 
 
