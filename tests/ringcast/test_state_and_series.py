@@ -97,8 +97,15 @@ LOSSY = WARM | {
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::UserWarning")
-@pytest.mark.parametrize("engine", ENGINES)
-@pytest.mark.parametrize("document", [WARM, LOSSY], ids=["ideal", "collisions"])
+@pytest.mark.parametrize(
+    ("document", "engine"),
+    [
+        pytest.param(WARM, "interpreted", id="ideal-interpreted"),
+        pytest.param(WARM, "compiled", id="ideal-compiled"),
+        pytest.param(LOSSY, "interpreted", id="collisions-interpreted"),
+        pytest.param(LOSSY, "compiled", id="collisions-compiled", marks=pytest.mark.long),
+    ],
+)
 def test_recorded_intervals_need_no_second_simulation_and_change_no_result(monkeypatch, document, engine):
     plain = ringcast.run(document, engine="interpreted")
     expected, other = plain.over_time(2.5), plain.over_time(4, ["bytes", "memory.structure"])

@@ -24,7 +24,7 @@ from ringcast.research.bench import (
     sweeps,
 )
 from ringcast.research.bench.contender import make
-from ringcast.research.bench.race import Child, Result, check_same_work
+from ringcast.research.bench.race import Child, Result, check_same_work, race
 from ringcast.research.bench.workload import network
 
 GPP = shutil.which("g++") is not None
@@ -33,50 +33,57 @@ PEERS = network(100, 8, 1)
 
 @pytest.fixture(scope="module")
 def measured() -> engine_report.Measured:
-    """The results of a quick run of the engine benchmark."""
-    return engine.run(quick=True, on_progress=lambda text: None)
+    """Made-up results of the engine benchmark, in which the k-th contender simulates k million events a second."""
+    results = [Result(name, 100, [(k * 10**6, 1.0)]) for k, name in enumerate(engine_report.TITLES, 1)]
+    starts = [engine_report.Start("compiled, cold", 20.0, 19.0, 300.0)]
+    return engine_report.Measured("X", results, True, [(10**6, 50.0)], starts, (3.0, 2.0))
 
 
-@pytest.mark.slow
 def test_the_engine_benchmark_has_a_table_row_for_every_compared_program(
     measured: engine_report.Measured,
 ) -> None:
-    rows = re.findall(r"^\| 100 +\| (.+?) +\|", engine_report.markdown(measured), re.MULTILINE)
-    names = [name for name in engine_report.TITLES if name != "C++" or GPP]
-    assert rows == [engine_report.TITLES[name] for name in names]
     text = engine_report.markdown(measured)
-    for line in ("| 1,000,000 ", "| interpreted ", "| compiled, cold ", "| compiled, warm ", "Machine: "):
+    rows = re.findall(r"^\| 100 +\| (.+?) +\| (\d+) ", text, re.MULTILINE)
+    assert rows == [(title, str(k)) for k, title in enumerate(engine_report.TITLES.values(), 1)]
+    for line in ("| 1,000,000 ", "| compiled, cold ", "Machine: "):
         assert text.count(f"\n{line}") + text.startswith(line) == 1, line
-    assert "**Threads**" in text
-    assert ("no working g++" in text) == (not GPP)
+    assert "3.00 s with one thread, 2.00 s with two, × 1.50" in text
+    assert "no working g++" not in text
 
 
-@pytest.mark.slow
-def test_all_results_of_the_engine_benchmark_are_positive(measured: engine_report.Measured) -> None:
-    for r in measured.results:
+def check_results(results: list[Result]) -> None:
+    """Assert that all rates are positive, and that the programs have done the same work as the interpreted engine."""
+    by_name = {r.name: r for r in results}
+    for r in results:
         assert 0 < r.median_rate <= r.rate, r.name
         assert all(events > 0 for events, _ in r.slices), r.name
         assert r.peak_mb > 1, r.name
-    assert all(ns > 0 for _, ns in measured.growth)
-    assert all(s.cpu_s > 0 and s.seconds > 0 for s in measured.starts)
+        workload = "psvr" if r.name.startswith("psvr") else "beacons"
+        ours = by_name[f"{workload} interpreted"]
+        is_exact = r.name not in ("simpy lean", "simpy idiomatic", "beacons plain")
+        assert r.warm_events == pytest.approx(ours.warm_events, rel=0 if is_exact else 0.01), r.name
+        assert r.check == by_name[ours.name + " digest" * r.name.endswith("digest")].check, r.name
 
 
 @pytest.mark.slow
-def test_all_benchmarked_programs_have_matching_event_counts_and_checksums(
-    measured: engine_report.Measured,
-) -> None:
-    by_name = {r.name: r for r in measured.results}
-    ours = by_name["beacons interpreted"]
-    for name in ("simpy lean", "simpy idiomatic"):
-        assert by_name[name].warm_events == pytest.approx(ours.warm_events, rel=0.01)
-    for r in by_name.values():
-        if not r.name.startswith("psvr"):
-            assert r.check == ours.check, r.name
-    for same in ["beacons compiled", "C++"] if GPP else ["beacons compiled"]:
-        assert by_name[same].warm_events == ours.warm_events
-    assert len({r.warm_events for r in by_name.values() if r.name.startswith("psvr")}) == 1
-    for more_ in ("", " digest"):
-        assert by_name[f"psvr compiled{more_}"].check == by_name[f"psvr interpreted{more_}"].check
+def test_all_benchmarked_programs_that_need_no_compiler_have_matching_event_counts_and_checksums() -> None:
+    results = []
+    for names in (engine.BEACONS, engine.PSVR):
+        uncompiled = [name for name in names if "compiled" not in name]
+        results += race(uncompiled, PEERS, programs={}, slices=2, cpu_s=0.02, on_progress=lambda text: None)
+    assert len(results) == 6
+    check_results(results)
+
+
+@pytest.mark.long
+def test_the_whole_engine_benchmark_measures_all_programs_and_they_do_the_same_work() -> None:
+    found = engine.run(quick=True, on_progress=lambda text: None)
+    assert {r.name for r in found.results} == {name for name in engine_report.TITLES if name != "C++" or GPP}
+    check_results(found.results)
+    assert [(events, ns > 0) for events, ns in found.growth] == [(10**5, True), (10**6, True)]
+    assert [s.name for s in found.starts] == ["interpreted", "compiled, cold", "compiled, warm"]
+    assert all(s.cpu_s > 0 and s.seconds > 0 for s in found.starts)
+    assert ("no working g++" in engine_report.markdown(found)) == (not GPP)
 
 
 @pytest.mark.slow
@@ -110,7 +117,6 @@ def test_the_error_names_a_benchmarked_program_that_exits_early() -> None:
         Child("C++", PEERS, ["true"]).play(1.0)
 
 
-@pytest.mark.slow
 def test_without_a_cpp_compiler_the_benchmark_still_reports_the_other_programs(
     measured: engine_report.Measured, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -142,7 +148,7 @@ def test_writing_results_replaces_only_the_marked_section_and_draws_a_reproducib
         "compiled",
         "with digest",
         "nodes",
-        *["C++ by hand"] * GPP,
+        "C++ by hand",
     ):
         assert label in text, label
     engine_report.write(measured, tmp_path)
@@ -273,7 +279,7 @@ def test_the_mobility_benchmark_reports_static_and_mobile_costs_in_the_right_col
     assert rows == [["flooding", radio, "2,000", "5,000", "2.50"] for radio in ("ideal", "log-distance")]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_mobility_benchmark_has_a_row_for_every_radio_model(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

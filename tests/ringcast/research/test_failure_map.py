@@ -6,19 +6,30 @@ import pytest
 
 from backend.settings import ROOT
 from engine.run.batch import play_one
+from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from ringcast.research import failure_map as failures
 from ringcast.research.equal_terms import NO_FALLBACK, SAME_TREE
 
 
-@pytest.mark.slow
-def test_the_sweep_fails_every_node_and_the_experiment_finds_the_loss_of_its_run():
+def test_the_sweep_fails_every_node():
     sweep, network = load_sweep(failures.document(), checked=True), load_scenario(failures.BASE).network()
     assert [x.get("node") for x in sweep.plain["axes"][1]["values"]] == [None, *network.ids]
     assert sweep.labels["events.0"][1:] == tuple(network.names)
 
-    row = play_one(sweep.base, sweep.run(sweep.repetitions), "compiled", judged=False)
+
+@pytest.mark.slow
+def test_the_experiment_finds_the_loss_of_the_sweeps_run(monkeypatch):
+    subscribers = ["3", "9", "12"]
+    workload = failures.BASE["workload"] | {"publishers": ["6"], "subscribers": subscribers}
+    small = failures.BASE | {"topology": {"kind": "grid", "rows": 4, "cols": 4}, "workload": workload}
+    monkeypatch.setattr(failures, "BASE", small)
+    monkeypatch.setattr(failures, "NODES", ["0"])
+    monkeypatch.setattr(failures, "SUBSCRIBERS", subscribers)
+    monkeypatch.setattr(failures, "Run", lambda x, **options: Run(x, **options | {"engine": "interpreted"}))
+    sweep = load_sweep(failures.document(), checked=True)
+    row = play_one(sweep.base, sweep.run(sweep.repetitions), "interpreted", judged=False)
     outcome = next(failures.outcomes({}, row["seed"]))
     assert 0 < outcome.loss == pytest.approx(1 - row["delivered"] / (row["expected"] + row["cut_off"]))
     assert outcome.renumbered > 0

@@ -25,8 +25,10 @@ from ringcast.research.figures import (
     systems,
 )
 from ringcast.research.figures.result import Cell, Verdict, cell
+from tests.engine.support import long_unless
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
+DEAR = ("psvr-10", "psvr-joining", "psvr-channels", "ringps-flooding")
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
 TOO_FEW_NETWORKS = {
     "psvr-joining": [0],
@@ -74,7 +76,9 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("figure", [name for name in FIGURES if not name.startswith(BY_THEMSELVES)])
+@pytest.mark.parametrize(
+    "figure", [long_unless(name not in DEAR, name) for name in FIGURES if not name.startswith(BY_THEMSELVES)]
+)
 def test_a_paper_figure_writes_identical_csv_svg_and_verdict_files_when_made_twice(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -8,21 +8,16 @@ from statistics import fmean
 
 import pytest
 
-from ringcast.research.figures import FIGURES, hash_4, make, spine_12, spine_16
+from engine.run.batch import run_batch
+from ringcast.research.figures import FIGURES, hash_4, make, parallel, spine_12, spine_16
 from ringcast.research.figures.curves import Plan, Points
 from ringcast.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
 from ringcast.research.figures.result import Verdict, cell
 from tests.engine.support import long_unless
 
 MESH = [name for name in FIGURES if name.startswith(("hash-", "spine-"))]
-REPEATING = (
-    "hash-4",
-    "hash-5",
-    "hash-6",
-    "spine-11",
-    "spine-13",
-    "spine-15",
-)  # these repeat other figures on another axis
+CHEAP = ("hash-3", "hash-7", "hash-8", "spine-10")
+"""These figures are small enough for the interpreted engine. Most others repeat them on another axis."""
 SMALL = {
     "hash-2": Plan((4, 5), 2),
     "hash-5": Plan((4, 5), 2),
@@ -35,6 +30,16 @@ SMALL = {
     "spine-15": Plan((0, 10, 100), 2),
     "spine-16": Plan((0, 10, 20), 1),
 }
+
+
+@pytest.fixture
+def interpreted(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Simulate without compiling, which takes longer than these small runs."""
+    monkeypatch.setattr(
+        parallel,
+        "run_batch",
+        lambda *runs, **options: run_batch(*runs, **options | {"engine": "interpreted"}),
+    )
 
 
 # --- the closed forms
@@ -56,6 +61,7 @@ def span(z: int, zones: int) -> float:
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("interpreted")
 @pytest.mark.parametrize("matches", [1, 4])
 def test_message_counts_on_a_lattice_match_the_closed_form_formulas(matches: int) -> None:
     z, subscriptions, publications = 6, 400, 300
@@ -182,10 +188,12 @@ def test_the_claim_that_spine_costs_about_as_much_as_sf_is_undetermined_if_it_de
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [long_unless(name not in REPEATING, name) for name in MESH])
+@pytest.mark.parametrize("name", [long_unless(name in CHEAP, name) for name in MESH])
 def test_each_hash_and_spine_figure_writes_csv_svg_and_verdict_files(
-    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
+    if name in CHEAP:
+        request.getfixturevalue("interpreted")
     module = import_module(f"ringcast.research.figures.{FIGURES[name]}")
     monkeypatch.setitem(module.PLANS, "quick", SMALL.get(name, Plan((50, 100), 2, 5)))
     table, picture, told = make(name, "quick", tmp_path)

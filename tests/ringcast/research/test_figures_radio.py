@@ -22,7 +22,6 @@ from ringcast.research.figures.radio_runs import (
     network_of,
 )
 from ringcast.research.figures.result import Cell, FigureResult, cell
-from tests.engine.support import long_unless
 
 SMALL_8 = psvr_8.Plan((140.0, 100.0), 2, 60.0, 100.0)
 SMALL_11 = psvr_11.Plan(2, 900.0, (6, 10), (6, 10), 3200.0, 400.0, 300.0, (0.0,), 10, 2)
@@ -42,9 +41,9 @@ def rows(path: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("small")
-@pytest.mark.parametrize("name", ["psvr-8", *(long_unless(False, name) for name in ("psvr-11", "psvr2"))])
+@pytest.mark.parametrize("name", ["psvr-8", "psvr-11", "psvr2"])
 def test_a_figure_with_a_lossy_radio_is_reproducible_byte_for_byte(name: str, tmp_path: Path) -> None:
     shares: list[float] = []
     first = make(name, "quick", tmp_path / "a", shares.append)
@@ -122,7 +121,7 @@ def test_a_figure_uses_the_first_seeds_that_give_connected_networks() -> None:
     assert good[-1] > any_link[-1]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_delivery_falls_during_episodes_of_interference_and_recovers_afterwards() -> None:
     plan = SMALL_11
     spells = psvr_11.episodes(plan)

@@ -9,6 +9,7 @@ from ringcast.research.bench import main
 from ringcast.research.bench.ns3 import REPETITIONS, TURNS, speed, traffic
 from ringcast.research.bench.ns3.agreement import Comparison
 from ringcast.research.bench.ns3.cases import CASES, Case, Outcome
+from tests.engine.support import long_unless
 from tests.ringcast.research.ns3_records import RECORDS, TOO_LONG, beside_the_records
 
 
@@ -18,7 +19,12 @@ def test_the_benchmark_cases_match_the_cases_recorded_from_ns3():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("case", [case for case in CASES if case.nodes <= 50], ids=lambda case: case.title)
+@pytest.mark.parametrize(
+    "case",
+    # Adjacent cases differ only in distance or load, and every third case still covers each kind of traffic.
+    [long_unless(k % 3 == 1, case) for k, case in enumerate(case for case in CASES if case.nodes <= 50)],
+    ids=lambda case: case.title,
+)
 def test_delivery_and_delay_agree_with_ns3(case):
     assert beside_the_records(case, "interpreted").disagreements() == []
 
