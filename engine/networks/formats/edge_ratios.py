@@ -115,12 +115,7 @@ class EdgeRatios:
         keeps_directions = has_ratios or not (are_ignored or has_signals)
         qualities = {link: self._quality(link, keeps_directions) for link in links}
         unrated = {link for link, x in qualities.items() if x is not None and not any(x)}
-        counts = {
-            "links that deliver nothing left out": sum(x is None for x in qualities.values()),
-            "links that work in one direction only": sum(NEVER in (x or ()) for x in qualities.values()),
-            "links without a delivery ratio count as lossless": len(unrated) if self._measured else 0,
-        }
-        notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
+        notes += _counted(qualities.values(), lossless=len(unrated) if self._measured else 0)
         return {
             link: x for link, x in qualities.items() if link not in unrated or self._has_transmit_qualities
         }
@@ -128,25 +123,45 @@ class EdgeRatios:
     def _quality(self, link: _Ends, keeps_directions: bool) -> _Quality | None:
         """Return the quality of a link as a topology has it, with 0 for "not reported", or None if the link is dead."""
         directions = (link, link[::-1])
-        ratios = [self._transmit_qualities.get(ends) for ends in directions]
-        is_tq = ratios != [None, None]
-        if not is_tq:
-            ratios = [round(fmean(x), 12) if (x := self._measured.get(ends)) else None for ends in directions]
+        ratios, is_tq = self._ratios(directions)
         there, back = (
             0.0 if keeps_directions and not self.has(*ends) else ratio
             for ends, ratio in zip(directions, ratios, strict=True)
         )
+        if there is None or back is None:
+            return self._partly_known(link, there, back, is_tq)
+        return (there or NEVER, back or NEVER) if there or back else None
+
+    def _ratios(self, directions: tuple[_Ends, _Ends]) -> tuple[list[float | None], bool]:
+        """Return the ratio of each direction, and whether these are transmit qualities, which take precedence."""
+        qualities = [self._transmit_qualities.get(ends) for ends in directions]
+        if qualities != [None, None]:
+            return qualities, True
+        return [
+            round(fmean(x), 12) if (x := self._measured.get(ends)) else None for ends in directions
+        ], False
+
+    def _partly_known(
+        self, link: _Ends, there: float | None, back: float | None, is_tq: bool
+    ) -> _Quality | None:
+        """Return the quality of a link that lacks the ratio of at least one direction."""
         if there is None and back is None:
             return 0.0, 0.0
-        if there is None or back is None:
-            known = there or back
-            if known:
-                return (there or 0.0, back or 0.0) if is_tq else (known, known)
-            # One direction is dead. The other shares its fate, unless the file states it separately.
-            if directions[there is not None] not in self._directed:
-                return None
-            return (1.0, NEVER) if there is None else (NEVER, 1.0)
-        return (there or NEVER, back or NEVER) if there or back else None
+        if known := there or back:
+            return (there or 0.0, back or 0.0) if is_tq else (known, known)
+        # One direction is dead. The other shares its fate, unless the file states it separately.
+        unknown, quality = (link, (1.0, NEVER)) if there is None else (link[::-1], (NEVER, 1.0))
+        return quality if unknown in self._directed else None
+
+
+def _counted(qualities: Collection[_Quality | None], lossless: int) -> list[str]:
+    """Return the notes on dead links, on one-way links, and on the `lossless` links that lack a ratio."""
+    counts = {
+        "links that deliver nothing left out": sum(x is None for x in qualities),
+        "links that work in one direction only": sum(NEVER in (x or ()) for x in qualities),
+        "links without a delivery ratio count as lossless": lossless,
+    }
+    return [f"{what}: {count:,}" for what, count in counts.items() if count]
 
 
 def transmit_quality(value: object, where: str) -> float:

@@ -1,6 +1,6 @@
 """Reads a list of Meshtastic nodes, as its command line prints it or its Android app exports it."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
@@ -84,29 +84,47 @@ def read_meshtastic(content: Content) -> NetworkFile:
     entries, own = _entries(content.json)
     inactive, notes = _inactive(entries, own, content.active_only)
     if content.active_only:
-        entries = [entry for entry in entries if entry.id not in inactive]
-        if inactive and not any(entry.node.place for entry in entries):
-            problem = "no active node has a position"
-            raise ScenarioError(
-                content.name, plural(len(inactive), "inactive node"), "no --active-only", problem
-            )
+        entries = _without(inactive, entries, content.name)
     placed = [entry for entry in entries if entry.node.place]
     lora = part_of(part_of(content.json, PREFERENCES), "lora")
     device = _evidence(placed, own, notes) | meshtastic_settings(lora, notes)
-    if NODES in content.json and not lora:
-        notes.append("the file has no settings of the radio, so runs use the defaults of the radio lora")
-    if own is None and "myNodeNum" in (part_of(content.json, MY_INFO) or content.json):
-        notes.append("the device's own node is unknown, because no node has the number myNodeNum")
+    notes += _missing(content.json, lora, own)
+    notes += _overruled(entries)
+    counts = _coarse(placed) | _unused(entries, heard=device.get("heard") or ())
+    return network_of(content, "meshtastic", MESHTASTIC, [x.node for x in entries], counts, notes, device)
+
+
+def _without(inactive: set[str], entries: list[_Entry], file_name: str) -> list[_Entry]:
+    """Return the entries of the active nodes. Raises ScenarioError if only inactive nodes have a position."""
+    active = [entry for entry in entries if entry.id not in inactive]
+    if inactive and not any(entry.node.place for entry in active):
+        problem = "no active node has a position"
+        raise ScenarioError(file_name, plural(len(inactive), "inactive node"), "no --active-only", problem)
+    return active
+
+
+def _missing(tree: dict[str, Any], lora: dict[str, Any], own: _Entry | None) -> Iterator[str]:
+    """Yield a note if the radio's settings or the device's own node are missing where the file should have them."""
+    if NODES in tree and not lora:
+        yield "the file has no settings of the radio, so runs use the defaults of the radio lora"
+    if own is None and "myNodeNum" in (part_of(tree, MY_INFO) or tree):
+        yield "the device's own node is unknown, because no node has the number myNodeNum"
+
+
+def _overruled(entries: list[_Entry]) -> Iterator[str]:
+    """Yield a note on the nodes whose two forms of a coordinate disagree, if there are any."""
     if overruled := [x.id for x in entries if any(_is_overruled(x.position, axis) for axis in _AXES)]:
-        notes.append(f"{_OVERRULED}: {_counted(overruled)}")
-    heard = device.get("heard") or ()
-    counts = _coarse(placed) | {
+        yield f"{_OVERRULED}: {_counted(overruled)}"
+
+
+def _unused(entries: list[_Entry], heard: Container[str]) -> dict[str, int]:
+    """Return the notes on values that the network does not keep, with their numbers."""
+    return {
         ALTITUDES: sum("altitude" in entry.position for entry in entries),
         "values of snr left out, because they describe no link of this network": sum(
             "snr" in entry.info and entry.id not in heard for entry in entries
         ),
     }
-    return network_of(content, "meshtastic", MESHTASTIC, [x.node for x in entries], counts, notes, device)
 
 
 def _entries(tree: dict[str, Any]) -> tuple[list[_Entry], _Entry | None]:

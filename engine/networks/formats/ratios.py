@@ -43,23 +43,42 @@ def check_ratios(table: Table, used: Columns) -> None:
     """
     is_measured, titles = not MEASURES.isdisjoint(used), free_titles(table, used)
     for k, title in titles.items():
-        is_named = is_ratio_back(title) or (not is_measured and (is_delivery_ratio(title) or is_loss(title)))
-        if not (is_named or (not is_measured and may_be_ratio(title))):
-            continue
-        levels = {cell: level_in(cell) for cell in cells_of(table, k) if cell not in MISSING}
-        # A quality may have any scale, so it counts only if it has fractions. A loss above 1 may be in dB.
-        if is_named or any(0 < (level or 0) < 1 for level in levels.values()):
-            is_percent = has_percentages(table, k) or any("%" in cell for cell in levels)
-            most = inf if not is_named else 1 if is_loss(title) and not is_percent else 100
-            invalid = {cell for cell, level in levels.items() if level is None or not 0 <= level <= most}
-            for row in compress(table.rows, map(invalid.__contains__, cells_of(table, k))):
-                raise table.error(
-                    row, f"{_SHARES}; or {_without(used, k)}", f"{table.title(k)} is not a delivery ratio"
-                )
+        if is_ratio_back(title) or (not is_measured and (is_delivery_ratio(title) or is_loss(title))):
+            _check_named_column(table, used, k, title)
+        elif not is_measured and may_be_ratio(title):
+            _check_quality_column(table, used, k)
     if not is_measured and (counts := counts_in(titles)):
         names = " and ".join(map(table.title, counts.values()))
         allowed = f"counts of frames that agree in each row; or {_without(used, max(counts.values()))}"
         raise table.error(None, allowed, f"the counts {names} are missing or disagree in some rows")
+
+
+def _check_named_column(table: Table, used: Columns, k: int, title: str) -> None:
+    """Check a column whose title names a delivery ratio or a loss. A loss above 1 may be in dB."""
+    levels = _levels(table, k)
+    is_percent = has_percentages(table, k) or any("%" in cell for cell in levels)
+    _check_levels(table, used, k, levels, most=1 if is_loss(title) and not is_percent else 100)
+
+
+def _check_quality_column(table: Table, used: Columns, k: int) -> None:
+    """Check a column that may be a delivery ratio. A quality may have any scale, so it counts only if it has fractions."""
+    levels = _levels(table, k)
+    if any(0 < (level or 0) < 1 for level in levels.values()):
+        _check_levels(table, used, k, levels, most=inf)
+
+
+def _levels(table: Table, k: int) -> dict[str, float | None]:
+    """Return the level of each distinct cell of column k that is not missing."""
+    return {cell: level_in(cell) for cell in cells_of(table, k) if cell not in MISSING}
+
+
+def _check_levels(table: Table, used: Columns, k: int, levels: dict[str, float | None], most: float) -> None:
+    """Raise ScenarioError for the first row whose cell in column k is no level from 0 to `most`."""
+    invalid = {cell for cell, level in levels.items() if level is None or not 0 <= level <= most}
+    for row in compress(table.rows, map(invalid.__contains__, cells_of(table, k))):
+        raise table.error(
+            row, f"{_SHARES}; or {_without(used, k)}", f"{table.title(k)} is not a delivery ratio"
+        )
 
 
 def _without(used: Columns, k: int) -> str:

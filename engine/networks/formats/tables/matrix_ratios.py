@@ -28,16 +28,9 @@ def add_ratios(
     An entry among the `gaps` is a dead direction, but an empty cell follows the reverse direction.
     """
     cells = set(chain.from_iterable(row.cells[1:] for row in table.rows))
-    says_percent, has_signs = is_percent(corner_of(table, len(nodes))), any("%" in cell for cell in cells)
-    fractions = (cell for cell in cells if "%" not in cell and 0 < (number_in(cell) or 0) < 1)
-    if has_signs and not says_percent and (fraction := min(fractions, default="")):
-        allowed = "shares from 0 to 1 in all cells, or percentages in all cells"
-        raise ScenarioError(table.name, fraction[:60], allowed, "ambiguous: a share among percentages")
-    says_percent |= has_signs
+    says_percent = _says_percent(table, len(nodes), cells)
     is_in_percent = says_percent or any(max(entries[i][j], entries[j][i]) >= 2 for i, j in pairs)
-    # People fill in only one half of a symmetric matrix, and may have marks such as `-` in the other half.
-    is_half = "" in cells and (all(i >= j for i, j in pairs) or all(i <= j for i, j in pairs))
-    is_half = is_half and all(entries[j][i] in gaps for i, j in pairs if i != j)
+    is_half = "" in cells and _is_one_half(entries, pairs, gaps)
     for i, j in pairs:
         for row, column in dict.fromkeys(((i, j), (j, i))):
             text = texts[row][column]
@@ -47,6 +40,28 @@ def add_ratios(
                 where = f"{table.name}, row {nodes[a]}, column {nodes[b]}"
                 ratio = {"pdr": f"{entry}%" if is_in_percent else entry}
                 draft.edge(nodes[row], nodes[column], ratio, where, is_directed=True)
+
+
+def _says_percent(table: Table, size: int, cells: set[str]) -> bool:
+    """Return whether the corner or a cell marks percentages. Raises ScenarioError for a share among percentages."""
+    if is_percent(corner_of(table, size)):
+        return True
+    if not any("%" in cell for cell in cells):
+        return False
+    fractions = (cell for cell in cells if "%" not in cell and 0 < (number_in(cell) or 0) < 1)
+    if fraction := min(fractions, default=""):
+        allowed = "shares from 0 to 1 in all cells, or percentages in all cells"
+        raise ScenarioError(table.name, fraction[:60], allowed, "ambiguous: a share among percentages")
+    return True
+
+
+def _is_one_half(entries: list[list[float]], pairs: list[tuple[int, int]], gaps: tuple[float, float]) -> bool:
+    """Return whether all links are on one side of the diagonal.
+
+    People fill in only one half of a symmetric matrix, and may have marks such as `-` in the other half.
+    """
+    is_one_sided = all(i >= j for i, j in pairs) or all(i <= j for i, j in pairs)
+    return is_one_sided and all(entries[j][i] in gaps for i, j in pairs if i != j)
 
 
 def _is_zero(cell: str) -> bool:
