@@ -1,7 +1,8 @@
 """Computes which subscribers must get each publication, from the test case alone.
 
 This module shares no code with the engine, the judges or the delivery log: it has its own graph search and its own
-matching of filters. An import contract enforces this.
+matching of filters. An import contract enforces this. The search is not that of NetworkX, which the standalone HTML file
+does not contain.
 """
 
 from collections.abc import Iterable, Mapping
@@ -205,7 +206,7 @@ class Model:
         elif event["do"] == "unsubscribe" and existing:
             existing[0].end = t
 
-    def _change_network(self, event: Event) -> None:  # noqa: C901
+    def _change_network(self, event: Event) -> None:
         """Apply a fault, repair or other change to the network, and note which promise it requires."""
         match event["do"]:
             case "fail-node":
@@ -213,22 +214,8 @@ class Model:
             case "restore-node":
                 self.failed.discard(event["node"])
                 self._past.add(Promise.REBOOT)
-            case "fail-link" | "restore-link" if tuple(event["link"]) in self.home.items():
-                # This is the link between a client and its router. Its outage counts as a move of the client.
-                client, router = event["link"]
-                both = {(client, router), (router, client)}
-                self.cut = self.cut | both if event["do"] == "fail-link" else self.cut - both
-                self._past.add(Promise.CLIENT_MOVES)
-            case "fail-link" if event.get("oneway"):
-                self.cut.add(self._link(event, exists=True))
-                self._past.add(Promise.ONE_WAY)
-            case "fail-link":
-                a, b = self._link(event, exists=True)
-                self.cut |= {(a, b), (b, a)}
-            case "restore-link":
-                a, b = self._link(event, exists=True)
-                self._note_merge([a, b])
-                self.cut -= {(a, b), (b, a)}
+            case "fail-link" | "restore-link":
+                self._change_link(event, fails=event["do"] == "fail-link")
             case "add-link":
                 self._note_merge(event["link"])
                 self.links.append(self._link(event, exists=False))
@@ -247,6 +234,25 @@ class Model:
                 self._past.add(Promise.CORRUPTION)
             case do:
                 raise InvalidCase(f"the model does not know {do}")
+
+    def _change_link(self, event: Event, *, fails: bool) -> None:
+        """Apply the failure or the repair of a link."""
+        if tuple(event["link"]) in self.home.items():
+            # This is the link between a client and its router. Its outage counts as a move of the client.
+            client, router = event["link"]
+            both = {(client, router), (router, client)}
+            self.cut = self.cut | both if fails else self.cut - both
+            self._past.add(Promise.CLIENT_MOVES)
+            return
+        a, b = self._link(event, exists=True)
+        if not fails:
+            self._note_merge([a, b])
+            self.cut -= {(a, b), (b, a)}
+        elif event.get("oneway"):
+            self.cut.add((a, b))
+            self._past.add(Promise.ONE_WAY)
+        else:
+            self.cut |= {(a, b), (b, a)}
 
     def _link(self, event: Event, *, exists: bool) -> Link:
         """Return the two ends of an event's link. Raises InvalidCase unless the link's existence agrees with `exists`."""

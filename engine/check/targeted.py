@@ -14,7 +14,7 @@ only after a single outage of a settled network.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import combinations, product
 from math import ceil
 
@@ -57,7 +57,7 @@ def brief_cases(
         yield story.publish_after_faults(fault, earlier, may_fail=Promise.NODE_FAILS in faults)
 
 
-def settled_cases(  # noqa: C901
+def settled_cases(
     spec: ProtocolSpec,
     promises: Sequence[Promise],
     seed: int,
@@ -72,52 +72,73 @@ def settled_cases(  # noqa: C901
     `channels` names each channel that the protocol's parameters allow. If it is empty, the cases with every channel and
     with redundant requests are left out.
     """
-    dice = Dice(seed, "settled", number)
+    cases = _Settled(Dice(seed, "settled", number), spec, promises, number, trees)
+    yield from cases.with_faults()
+    yield from cases.with_requests(seed, channels)
+    if spec.promised.stores:
+        yield from cases.with_outages()
 
-    def begin(n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
+
+@dataclass(frozen=True)
+class _Settled:
+    """Builds the cases of `settled_cases`. They share `dice`, so each case depends on those before it."""
+
+    dice: Dice
+    spec: ProtocolSpec
+    promises: Sequence[Promise]
+    number: int
+    trees: bool
+
+    def begin(self, n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
         """Start a case on a random network of n routers that suits this fault."""
-        cycles = fault in NEED_CYCLES or dice.chance(0.3)
-        start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
-        return _Targeted(dice, spec, start, may_divide=False)
+        cycles = fault in NEED_CYCLES or self.dice.chance(0.3)
+        start = tree(self.dice, n) if self.trees else network(self.dice, n, cycles=cycles, clients=clients)
+        return _Targeted(self.dice, self.spec, start, may_divide=False)
 
-    # A case with a single fault uses only promises that the random cases have reached. It is rarer if settling is slow.
-    faults = [
-        promise for promise in promises[: number + 1] if promise not in (*NO_FAULTS, Promise.CORRUPTION)
-    ]
-    if faults and number % max(1, ceil(spec.promised.settle_s / SHORT_S)) == 0:
-        fault = dice.one(faults)
-        n = dice.between(3, min(size_of(number) + 1, 6))
-        yield begin(n, clients=fault is Promise.CLIENT_MOVES or dice.chance(0.2), fault=fault).single_fault(
-            fault
-        )
-    # From the first random case with corruption on, every fourth case is accompanied by a plausible corruption.
-    corruption_turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
-    if corruption_turn >= 0 and corruption_turn % 4 == 0:
-        story = begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
-        yield story.corrupt_plausibly(numbers=corruption_turn % 12 == 0)
-    # The next three kinds occur once in each series of `ROUND` cases.
-    if "publish" in spec.services and number % ROUND == 6:
-        yield begin(3, clients=False).overflow()
-    if "publish" in spec.services and number % ROUND == 7 and len(channels) > len(CHANNELS):
-        yield on_line(seed, crowded(LINE, channels, spec.promised.settle_s))
-    if "unsubscribe" in spec.services and number % ROUND == 8 and channels:
-        yield on_line(seed, _redundant_requests(spec.promised.settle_s))
-    if spec.promised.subscribe_s is not None and number % ROUND == 59 and len(channels) > 1 and not trees:
-        yield _dense_subscriptions(seed, channels, spec.promised.settle_s, spec.promised.subscribe_s)
-    if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
-        yield begin(min(size_of(number), 6), clients=False).leave()
-    # The remaining cases test protocols that store publications for disconnected subscribers.
-    if not spec.promised.stores:
-        return
-    can_partition = {Promise.PARTITION, Promise.MERGE} <= set(promises)
-    client_can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
-    if number % 2 == 0 and can_partition and not (client_can_leave and number % 6 == 0):
-        yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
-    elif number % 2 == 0 and client_can_leave:
-        yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
-    faults_during_absence = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
-    if client_can_leave and faults_during_absence and number % 2 == 1:
-        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(faults_during_absence)
+    def with_faults(self) -> Iterator[Case]:
+        """Yield a case with a single fault, and a case with a plausible corruption, if it is their turn."""
+        dice, promises, number = self.dice, self.promises, self.number
+        # A single fault uses only promises that the random cases have reached. It is rarer if settling is slow.
+        faults = [
+            promise for promise in promises[: number + 1] if promise not in (*NO_FAULTS, Promise.CORRUPTION)
+        ]
+        if faults and number % max(1, ceil(self.spec.promised.settle_s / SHORT_S)) == 0:
+            fault = dice.one(faults)
+            n = dice.between(3, min(size_of(number) + 1, 6))
+            story = self.begin(n, clients=fault is Promise.CLIENT_MOVES or dice.chance(0.2), fault=fault)
+            yield story.single_fault(fault)
+        # From the first random case with corruption on, every fourth case is accompanied by a plausible corruption.
+        turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
+        if turn >= 0 and turn % 4 == 0:
+            story = self.begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
+            yield story.corrupt_plausibly(numbers=turn % 12 == 0)
+
+    def with_requests(self, seed: int, channels: Sequence[str]) -> Iterator[Case]:
+        """Yield the cases without faults. All but the last kind occur once in each series of `ROUND` cases."""
+        services, promised, turn = self.spec.services, self.spec.promised, self.number % ROUND
+        if "publish" in services and turn == 6:
+            yield self.begin(3, clients=False).overflow()
+        if "publish" in services and turn == 7 and len(channels) > len(CHANNELS):
+            yield on_line(seed, crowded(LINE, channels, promised.settle_s))
+        if "unsubscribe" in services and turn == 8 and channels:
+            yield on_line(seed, _redundant_requests(promised.settle_s))
+        if promised.subscribe_s is not None and turn == 59 and len(channels) > 1 and not self.trees:
+            yield _dense_subscriptions(seed, channels, promised.settle_s, promised.subscribe_s)
+        if promised.single_leaver and "unsubscribe" in services and self.number % 8 == 3:
+            yield self.begin(min(size_of(self.number), 6), clients=False).leave()
+
+    def with_outages(self) -> Iterator[Case]:
+        """Yield the cases for a protocol that stores publications for disconnected subscribers."""
+        dice, promises, number = self.dice, self.promises, self.number
+        can_partition = {Promise.PARTITION, Promise.MERGE} <= set(promises)
+        client_can_leave = Promise.CLIENT_MOVES in promises and not (self.spec.has_far_messages or self.trees)
+        if number % 2 == 0 and can_partition and not (client_can_leave and number % 6 == 0):
+            yield self.begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
+        elif number % 2 == 0 and client_can_leave:
+            yield self.begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
+        faults = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
+        if client_can_leave and faults and number % 2 == 1:
+            yield self.begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(faults)
 
 
 def _redundant_requests(settle_s: float) -> list[Event]:

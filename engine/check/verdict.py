@@ -133,7 +133,7 @@ def _in_general(expect: Expectation) -> str:
     }[expect.what]
 
 
-def _verdicts(  # noqa: C901
+def _verdicts(
     expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]
 ) -> Iterator[Verdict]:
     """Yield the verdicts on the deliveries, routes, layers or message count that the expectation is about."""
@@ -152,22 +152,26 @@ def _verdicts(  # noqa: C901
         if failure := difference(run.scenario, check_time):
             yield Verdict(True, failure.t, None, _in_general(expect), f"A{failure.text[1:]}.")
     elif expect.what in ("delivery", "judged-delivery"):
-        arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
-        for delivery in seen.deliveries:
-            arrivals[delivery.node, delivery.publication].append(delivery)
-        last_wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
-        # If the expectation names no publication or no node, it applies to all publications or all their subscribers.
-        for p in run.publications:
-            if expect.publication in (None, p.number):
-                nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
-                for node in nodes:
-                    node_deliveries = arrivals[node, p.number]
-                    if node_deliveries and node_deliveries[0] in seen.altered:
-                        yield _altered(run, p, node_deliveries[0])
-                    else:
-                        yield _delivery(
-                            expect, run, p, node, [delivery.t for delivery in node_deliveries], last_wrong_s
-                        )
+        yield from _deliveries(expect, run, seen)
+
+
+def _deliveries(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    """Yield a verdict for each delivery that the expectation asks for."""
+    arrivals: defaultdict[tuple[str, int], list[Delivery]] = defaultdict(list)
+    for delivery in seen.deliveries:
+        arrivals[delivery.node, delivery.publication].append(delivery)
+    last_wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
+    # If the expectation names no publication or no node, it applies to all publications or all their subscribers.
+    for p in run.publications:
+        if expect.publication in (None, p.number):
+            nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
+            for node in nodes:
+                node_deliveries = arrivals[node, p.number]
+                if node_deliveries and node_deliveries[0] in seen.altered:
+                    yield _altered(run, p, node_deliveries[0])
+                else:
+                    times = [delivery.t for delivery in node_deliveries]
+                    yield _delivery(expect, run, p, node, times, last_wrong_s)
 
 
 def _delivery(

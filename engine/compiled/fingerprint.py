@@ -55,7 +55,13 @@ def _describe(value: Any, seen: dict[object, int]) -> Iterator[str]:
         yield f"{value.dtype} {value.shape} {value.tobytes().hex()}"
     elif isinstance(value, Enum):  # its `repr` need not show its value
         yield from _describe((type(value), value.value), seen)
-    elif isinstance(value, CodeType):
+    else:
+        yield from _describe_object(value, seen)
+
+
+def _describe_object(value: Any, seen: dict[object, int]) -> Iterator[str]:
+    """Do the work of `_describe` for code, definitions and any other value that is not plain data."""
+    if isinstance(value, CodeType):
         yield f"{value.co_code.hex()} {value.co_argcount} {value.co_kwonlyargcount}"
         yield f"{value.co_names} {value.co_varnames}"
         yield from _describe(value.co_consts, seen)

@@ -305,7 +305,7 @@ def _shifted(pointers: Any, j: int, by: int = 1) -> Any:
     return pointers + by if pointers >= j else pointers
 
 
-def corrupt(  # noqa: C901
+def corrupt(
     spec: ProtocolSpec,
     st: Any,
     stream: Stream,
@@ -331,52 +331,54 @@ def corrupt(  # noqa: C901
         if field.kind.is_dormant(st.env) or (field_name is not None and field.name != field_name):
             continue
         column, value = getattr(getattr(st, key), field.name), written_by_fault(field.kind, given, now)
-        if not field.axes:
-            drawn = _values(
-                field.kind, stream, st.env, [len(peers[v]) for v in nodes], [1] * len(nodes), value
-            )
-            for v, x in zip(nodes, drawn, strict=True):
-                column[v] = x
+        if field.axes:
+            _corrupt_table(field, ((column[v], len(peers[v])) for v in nodes), stream, st.env, value)
             continue
-        # The rows of a table are collected and filled in batches, which is faster than drawing row by row.
-        rows: list[list[Any]] = []
-        slots: list[int] = []
-        waiting = 0  # entries of these rows
+        drawn = _values(field.kind, stream, st.env, [len(peers[v]) for v in nodes], [1] * len(nodes), value)
+        for v, x in zip(nodes, drawn, strict=True):
+            column[v] = x
 
-        def settle(
-            field: Field = field,
-            rows: list[list[Any]] = rows,
-            slots: list[int] = slots,
-            value: float | None = value,
-        ) -> None:
-            """Fill the rows that have been collected so far with one batch of values, and empty the collection."""
-            sizes, end = list(map(len, rows)), 0
-            drawn = _values(field.kind, stream, st.env, slots, sizes, value)
-            for row, size in zip(rows, sizes, strict=True):
-                begin, end = end, end + size
-                row[:] = drawn[begin:end]
-            rows.clear()
-            slots.clear()
 
-        low, count = field.kind.lo, field.kind.top(st.env) - field.kind.lo + 1
-        for v in nodes:
-            # A sparsely stored table computes its random values itself, when they are read.
-            if isinstance(column[v], LongRows):
-                if rows:
-                    settle()  # numbers are drawn in order
-                if value is None:
-                    column[v].corrupt(stream, low, count)
-                else:
-                    column[v].fill(value)
-                continue
-            for row in column[v] if len(field.axes) == 2 else (column[v],):
-                rows.append(row)
-                slots.append(len(peers[v]))
-                waiting += len(row)
-            if waiting >= TOGETHER:
-                settle()
-                waiting = 0
-        settle()
+def _corrupt_table(
+    field: Field, tables: Iterable[tuple[Any, int]], stream: Stream, env: Env, value: float | None
+) -> None:
+    """Overwrite a field that has axes. `tables` has each node's table, with the number of that node's slots.
+
+    The rows are collected and filled in batches, which is faster than drawing row by row.
+    """
+    rows: list[list[Any]] = []
+    slots: list[int] = []
+    waiting = 0  # entries of these rows
+    low, count = field.kind.lo, field.kind.top(env) - field.kind.lo + 1
+
+    def settle() -> None:
+        """Fill the rows that have been collected so far with one batch of values, and empty the collection."""
+        sizes, end = list(map(len, rows)), 0
+        drawn = _values(field.kind, stream, env, slots, sizes, value)
+        for row, size in zip(rows, sizes, strict=True):
+            begin, end = end, end + size
+            row[:] = drawn[begin:end]
+        rows.clear()
+        slots.clear()
+
+    for table, slot_count in tables:
+        # A sparsely stored table computes its random values itself, when they are read.
+        if isinstance(table, LongRows):
+            if rows:
+                settle()  # numbers are drawn in order
+            if value is None:
+                table.corrupt(stream, low, count)
+            else:
+                table.fill(value)
+            continue
+        for row in table if len(field.axes) == 2 else (table,):
+            rows.append(row)
+            slots.append(slot_count)
+            waiting += len(row)
+        if waiting >= TOGETHER:
+            settle()
+            waiting = 0
+    settle()
 
 
 def _values(

@@ -353,7 +353,7 @@ class FramesInFlight:
         self._hand_over(t, seq, v, kind, m, reached)
         return len(slots)
 
-    def _receivers(  # noqa: C901
+    def _receivers(  # noqa: C901 - it runs for every frame, and a call for each receiver would slow it down
         self, x: int, t: float, slots: Sequence[int], clear: bool
     ) -> tuple[list[tuple[int, int]], int]:
         """Return the (node, slot) pairs that receive frame x, and 1 if a unicast frame is to be acknowledged, else 0.

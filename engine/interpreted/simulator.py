@@ -185,7 +185,7 @@ class Simulator(SimulatorState):
     # --- running
 
     @in_run
-    def run(self, until: float, budget: int | None = None) -> bool:  # noqa: C901
+    def run(self, until: float, budget: int | None = None) -> bool:  # noqa: C901 - the hot loop, inlined for speed
         """Simulate all events up to and including time `until`. Return False if it stopped after `budget` events.
 
         Each iteration handles the earliest event: either the first frame in flight, or the first entry of the event queue.
@@ -333,7 +333,9 @@ class Simulator(SimulatorState):
                 self.record_drop(t, seq, v, kind, w, FILTERED)
         return reached
 
-    def _receivers_of(self, t: float, seq: int, v: int, j: int, kind: int, m: Any) -> list[tuple[int, int]]:  # noqa: C901
+    def _receivers_of(  # noqa: C901 - it runs for every frame, and a call for each receiver would slow it down
+        self, t: float, seq: int, v: int, j: int, kind: int, m: Any
+    ) -> list[tuple[int, int]]:
         """Return the (node, slot) pairs that receive a frame, in slot order, and record the drops.
 
         This is determined before the first handler runs. Handlers cannot change it: they do not change links, and handlers

@@ -35,7 +35,10 @@ class Mistake(NamedTuple):
 
 def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
     """Raise PluginError for the first error in the declaration. Each group of checks relies on the groups before it."""
-    checks = (_structure, _promises, _names, _parameters, _types, _metrics, _rules)
+    checks = (
+        _structure, _assumptions, _promises, _names, _parameters, _state_types, _message_types, _metrics, _rules,
+        _handlers,
+    )  # fmt: skip
     try:
         mistake = next((found for check in checks for found in check(spec)), None)
     except Exception as error:  # a declaration may hold any object
@@ -82,39 +85,44 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, layer_name)
 
 
-def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
-    """Yield errors in the fields of the protocol's `Promises`."""
-
-    def mistake(field: str, expected: str, remedy: str) -> Mistake:
-        return Mistake(f"`{field}` of the promises is not {expected}", remedy, field=field)
-
-    promises: Any = spec.promised
+def _assumptions(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the assumptions of the protocol's `Promises`."""
+    assumptions: Any = spec.promised.assumptions
     remedy = 'Import Assumption from ringcast.declare, and write assumptions={Assumption.FIFO: "the reason"}'
-    if not isinstance(promises.assumptions, Mapping):
-        yield mistake("assumptions", "a dictionary", remedy)
-    for assumption, reason in promises.assumptions.items():
+    if not isinstance(assumptions, Mapping):
+        yield _wrong_field("assumptions", "a dictionary", remedy)
+    for assumption, reason in assumptions.items():
         if assumption not in list(Assumption):
             yield Mistake(f"{assumption!r} is not an assumption", remedy, field="assumptions")
         if not (isinstance(reason, str) and reason.strip()):
             yield Mistake(f"the assumption {assumption} has no reason", remedy, field="assumptions")
+
+
+def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the other fields of the protocol's `Promises`."""
+    promises: Any = spec.promised
     if promises.subscribe_s is not None and not _is_amount(promises.subscribe_s, Real):
         remedy = (
             "Give the seconds until a new subscription is served, such as subscribe_s=2.0, or leave it out"
         )
-        yield mistake("subscribe_s", "a number of seconds from 0 on", remedy)
+        yield _wrong_field("subscribe_s", "a number of seconds from 0 on", remedy)
     if not _is_amount(promises.stores, Integral):
         remedy = (
             "Give the number of publications that are kept for a disconnected subscriber, such as stores=16"
         )
-        yield mistake("stores", "a whole number from 0 on", remedy)
+        yield _wrong_field("stores", "a whole number from 0 on", remedy)
     if not isinstance(promises.reconstructed, tuple):
         remedy = "Write reconstructed=(Promise.CHURN,), with a comma even after a single item"
-        yield mistake("reconstructed", "a tuple", remedy)
+        yield _wrong_field("reconstructed", "a tuple", remedy)
     for promise in promises.reconstructed:
         if promise not in list(promises.weaknesses):
             problem = f"`reconstructed` lists {str(promise)!r}, which is not one of the weaknesses"
             remedy = "List only promises that are keys of the first argument of Promises(…)"
             yield Mistake(problem, remedy, field="reconstructed")
+
+
+def _wrong_field(field: str, expected: str, remedy: str) -> Mistake:
+    return Mistake(f"`{field}` of the promises is not {expected}", remedy, field=field)
 
 
 def _is_amount(value: Any, kind: type) -> bool:
@@ -170,8 +178,8 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield Mistake(problem, remedy, p.name)
 
 
-def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
-    """Yield errors in the state and message classes: their fields, axes, gates and shapes."""
+def _state_types(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in each layer's classes: unreadable declarations, and the axes and the gate of its state."""
     size_parameters = [p.name for p in (*spec.all_params(), *LIMITS) if p.kind == "int"]
     for layer in spec.layers:
         for declared in (layer.state, *layer.on, *layer.back, *(message.type for message in layer.messages)):
@@ -192,6 +200,10 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
                 yield Mistake(problem, remedy, layer.state, state_field.name)
         if layer.gate and layer.gate not in hints:
             yield Mistake(f"the gate {layer.gate!r} is not a field", "Name a flag of this layer", layer.gate)
+
+
+def _message_types(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the shapes and fields of messages."""
     for message in spec.messages:
         if message.shape not in SHAPES:
             yield Mistake(
@@ -269,10 +281,9 @@ def _depth(hint: Any) -> int:
     return 1 + _depth(get_args(hint)[0]) if get_origin(hint) is list else 0
 
 
-def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
-    """Yield errors in the rules: wrong arguments, invalid periods, and messages without exactly one handler."""
+def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors in the rules: wrong arguments, invalid periods, and returned messages that never arrive."""
     periods = [p.name for p in spec.all_params() if p.kind in ("int", "float") and p.lo > 0]
-    handler_counts = Counter(m for layer in spec.layers for m in layer.on)
     for layer in spec.layers:
         for rule in (*layer.on.values(), *layer.back.values()):
             yield from _takes(rule, "st, net, v, j, m", layer)
@@ -282,9 +293,14 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:  # noqa: C901
                 remedy = 'Write every={rule: "tick_s"} and params=(Period("tick_s", 1.0),)'
                 yield Mistake(f"the period {period!r} is not a parameter above 0", remedy, layer.name)
         for message in layer.back:
-            if message not in handler_counts:
+            if not any(message in other.on for other in spec.layers):
                 remedy = f"Add {message.__name__} to `on`"
                 yield Mistake(f"{message.__name__} comes back, but never arrives", remedy, message)
+
+
+def _handlers(spec: ProtocolSpec) -> Iterator[Mistake]:
+    """Yield errors for messages without exactly one handler, and for requests that no application makes."""
+    handler_counts = Counter(m for layer in spec.layers for m in layer.on)
     for m in spec.messages:
         name = m.type.__name__
         if handler_counts[m.type] > 1:

@@ -117,11 +117,36 @@ def words_for(table: tuple[tuple[str, str, str], ...], text: str) -> Words | Non
     return next((Words(*words) for pattern, *words in table if re.search(pattern, text)), None)
 
 
-def _at_run_time(error: BaseException, at: TracebackType) -> Words:  # noqa: C901
+def _at_run_time(error: BaseException, at: TracebackType) -> Words:
     """Explain an exception that running code has raised, by its type. `at` is the innermost call in the plug-in."""
     frame, text = at.tb_frame, str(error)
+    match error:
+        case NameError() | ImportError():
+            return _unknown_name(error, frame)
+        case AttributeError() | TypeError() if words := _wrong_argument(error, at):
+            return words
+        case AttributeError():
+            return _attribute(error, at)
+        case IndexError():
+            return _index(failed_expression(at), at)
+        case KeyError() if at.tb_next is None:
+            return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
+        case ProtocolBug() if "is sent to slot" in text:
+            return _wrong_slot(at)
+        case ZeroDivisionError():
+            return Words("this divides by 0")
+        case RecursionError():
+            return Words(f"{frame.f_code.co_name} is called again and again, and never returns")
+        case TypeError():
+            call = WRONG_CALL.match(text)
+            return _arguments(call[1], call[2], frame) if call else words_for(TYPES, text) or Words()
+    return Words()
+
+
+def _unknown_name(error: NameError | ImportError, frame: FrameType) -> Words:
+    """Explain a variable, a module or an imported name that does not exist."""
     # Python's message quotes the name that it is about.
-    quoted = next(iter(re.findall(r"'([\w.]+)'", text)), "")
+    quoted = next(iter(re.findall(r"'([\w.]+)'", str(error))), "")
     match error:
         case UnboundLocalError():
             return Words(f"{quoted} has no value yet")
@@ -142,29 +167,15 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:  # noqa: C90
         case ImportError(name=str(module)):
             guess = nearest(quoted, public(dir(sys.modules[module])))
             return Words(f"{module} has no {quoted}", f"Write {guess}, if you mean that" if guess else "")
-        case AttributeError() | TypeError() if words := _wrong_argument(error, at):
-            return words
-        case AttributeError():
-            return _attribute(error, at)
-        case IndexError():
-            return _index(failed_expression(at), at)
-        case KeyError() if at.tb_next is None:
-            return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
-        case ProtocolBug() if "is sent to slot" in text and _is_for_another_node(at):
-            remedy = (
-                "Write net.unicast(v, k, m): first the node v that runs the rule, then the receiver's slot"
-            )
-            return Words("the first argument of net.unicast is not v", remedy)
-        case ProtocolBug() if "is sent to slot" in text:
-            return Words(remedy=f"{TAKES_A_SLOT}; docs/declared-protocols.md says what rules may do")
-        case ZeroDivisionError():
-            return Words("this divides by 0")
-        case RecursionError():
-            return Words(f"{frame.f_code.co_name} is called again and again, and never returns")
-        case TypeError():
-            call = WRONG_CALL.match(text)
-            return _arguments(call[1], call[2], frame) if call else words_for(TYPES, text) or Words()
     return Words()
+
+
+def _wrong_slot(at: TracebackType) -> Words:
+    """Explain a message that is sent to a slot that the node does not have."""
+    if _is_for_another_node(at):
+        remedy = "Write net.unicast(v, k, m): first the node v that runs the rule, then the receiver's slot"
+        return Words("the first argument of net.unicast is not v", remedy)
+    return Words(remedy=f"{TAKES_A_SLOT}; docs/declared-protocols.md says what rules may do")
 
 
 def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, words: Words) -> Words | None:

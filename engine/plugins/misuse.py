@@ -153,7 +153,7 @@ class _Function:
             return "NONE"
         return self._meaning(x) or (NUMBER if self._is_no_node(x) else "")
 
-    def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:  # noqa: C901
+    def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:
         """Yield (line, problem, remedy) for each misuse in the function.
 
         `shrinks` means that the file may drop an entry of a row for each new entry, so that the row keeps its size.
@@ -170,18 +170,24 @@ class _Function:
                     yield from self._growing(row)
                 case ast.AugAssign(row, ast.Add(), ast.List()) if not shrinks:
                     yield from self._growing(row)
-                case ast.Assign([ast.Subscript() as target], value) if kind := self._container(value):
-                    if part := self._part(target):
-                        problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
-                        yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
-                case ast.Assign([target], ast.Call(ast.Attribute(ast.Name("net"), "after"))) if self._part(
-                    target
-                ):
-                    yield x.lineno, "net.after returns nothing, but state holds only numbers", NO_HANDLE
-                case ast.Assign([row], value) | ast.AugAssign(row, _, value) if self._is_number(value):
-                    yield from self._whole_row(row)
+                case ast.Assign() | ast.AugAssign():
+                    yield from self._assigned(x)
                 case ast.Subscript(field, index) if self._is_no_node(index):
                     yield from self._without_node(field, index)
+
+    def _assigned(self, x: ast.Assign | ast.AugAssign) -> Iterator[Mistake]:
+        """Yield an error if a part of the state is given a value that it cannot hold."""
+        match x:
+            case ast.Assign([ast.Subscript() as target], value) if kind := self._container(value):
+                if part := self._part(target):
+                    problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
+                    yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+            case ast.Assign([target], ast.Call(ast.Attribute(ast.Name("net"), "after"))) if self._part(
+                target
+            ):
+                yield x.lineno, "net.after returns nothing, but state holds only numbers", NO_HANDLE
+            case ast.Assign([row], value) | ast.AugAssign(row, _, value) if self._is_number(value):
+                yield from self._whole_row(row)
 
     def _without_node(self, field: ast.expr, index: ast.expr) -> Iterator[Mistake]:
         """Yield an error if `field` is a state field, whose first index must be the node, and `index` is not a node."""

@@ -35,13 +35,19 @@ SUPPORTED_ROLES = (Role.ROOT, Role.SHORTCUTS, Role.CHANNELS)
 """Parameters with these roles may differ from their defaults, and so may periods and leases, which do not matter here."""
 
 
-def check_routes(scenario: Scenario) -> None:  # noqa: C901
+def check_routes(scenario: Scenario) -> None:
     """Raise ScenarioError unless the scenario's results can be computed from its routes, without simulating it.
 
     That needs a supported protocol, an ideal radio without loss, links that do not change, and only subscriptions to
     channels followed by publications.
     """
-    name, radio = scenario.protocol.name, scenario.radio
+    _check_protocol(scenario)
+    _check_links(scenario)
+    _check_traffic(scenario)
+
+
+def _check_protocol(scenario: Scenario) -> None:
+    name = scenario.protocol.name
     if name not in WAYS:
         raise _unsupported("protocol.name", name, "one of " + ", ".join(WAYS))
     spec = protocol(name)
@@ -51,12 +57,19 @@ def check_routes(scenario: Scenario) -> None:  # noqa: C901
     for key, value in scenario.protocol.params.items():
         if key not in changeable and value != defaults.get(key):
             raise _unsupported(f"protocol.params.{key}", value, f"{defaults.get(key)}, the default")
+
+
+def _check_links(scenario: Scenario) -> None:
+    radio = scenario.radio
     if radio.constant_delay_s is None or radio.needs_quality:
         raise _unsupported("radio", radio.kind, "an ideal radio of order fifo")
     if getattr(scenario.topology, "trace", None) is not None:
         raise _unsupported("topology.trace", "links that change", "a network without a trace")
     if radio.loss:
         raise _unsupported("radio.loss", radio.loss, "0")
+
+
+def _check_traffic(scenario: Scenario) -> None:
     for k, event in enumerate(scenario.events):
         if not isinstance(event, Subscribe | Publish):
             raise _unsupported(f"events[{k}].do", event.do, "subscribe and publish")

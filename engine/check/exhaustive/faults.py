@@ -70,7 +70,7 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     return parts
 
 
-def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
+def _faults(promise: Promise, case: Case) -> Iterator[Fault]:
     """Yield every single fault in the network that this promise covers."""
 
     def event(do: str, t: float = 0, **fields: object) -> Event:
@@ -87,21 +87,24 @@ def _faults(promise: Promise, case: Case) -> Iterator[Fault]:  # noqa: C901
         case Promise.NODE_FAILS:
             yield from ((event("fail-node", node=node),) for node in case.routers)
         case Promise.REBOOT:
-            for node in case.routers:
-                yield from (
-                    (event("fail-node", node=node), event("restore-node", t, node=node)) for t in OUTAGES_S
-                )
+            yield from (
+                (event("fail-node", node=node), event("restore-node", t, node=node))
+                for node in case.routers
+                for t in OUTAGES_S
+            )
         case Promise.MERGE:
-            for link in links:
-                yield from (
-                    (event("fail-link", link=link), event("restore-link", t, link=link)) for t in OUTAGES_S
-                )
+            yield from (
+                (event("fail-link", link=link), event("restore-link", t, link=link))
+                for link in links
+                for t in OUTAGES_S
+            )
         case Promise.JOIN:
             yield (event("add-link", link=["A", "C"]),)
             yield from ((event("add-node", id="D", x=150, y=150, links=[node]),) for node in case.routers)
         case Promise.CLIENT_MOVES:
-            for client, home in zip(case.clients, case.homes, strict=True):
-                yield from ((event("attach", node=client, to=to),) for to in case.routers if to != home)
+            homes = zip(case.clients, case.homes, strict=True)
+            moves = ((client, to) for client, home in homes for to in case.routers if to != home)
+            yield from ((event("attach", node=client, to=to),) for client, to in moves)
         case Promise.CORRUPTION:
             yield from ((event("corrupt", node=node, layer="*"),) for node in case.routers)
             yield (event("corrupt-messages", share=1),)

@@ -24,7 +24,7 @@ def subscribed(case: Case, nodes: Sequence[str], wanted: Event = CHANNELS[0]) ->
     return extended(case, (request(0, "subscribe", node, wanted) for node in nodes))
 
 
-def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C901
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     """Return the jobs of the search of message orders. Each has a small network and the steps that its nodes may take.
 
     The `short` search has only the cheapest jobs. `nodes` is ignored, because these networks have fixed sizes.
@@ -61,27 +61,30 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:  # noqa: C
         parts += [
             _part(Script(line, ("C",), 3, filters=f, contents=CONTENTS)) for f in (FILTERS, FILTERS[::-1])
         ]
-    # On three nodes, also interleave publications: alone, in pairs (burst), and with subscription changes (churn).
     for shape in shapes:
-        start, everyone = subscribed(shape, "C"), shape.routers
-        if shape is not line:  # where subscriptions are flooded, a cycle multiplies the states
-            parts.append(_part(Script(start, everyone, 2, filters=X, contents=X)))
-            if has_timers:
-                parts.append(_part(Script(start, everyone, 1, firings=1, filters=X, contents=X)))
-        parts.append(
-            _part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X))
-        )
-        if Promise.BURST in setting.promises:
-            parts.append(_part(Script(start, publishers=everyone, publications=2, contents=X), Promise.BURST))
-        if Promise.CHURN in setting.promises:
-            starts = (start, subscribed(start, "B"))
-            parts += [
-                _part(Script(s, ("B",), 2, ("A",), 1, filters=X, contents=X), Promise.CHURN) for s in starts
-            ]
+        parts += _on_three_nodes(setting, shape, has_cycle=shape is not line, has_timers=has_timers)
     return [
         part._replace(plan=replace(part.plan, follows_timers=part.nodes == 2 and not setting.is_fifo))
         for part in parts
     ]
+
+
+def _on_three_nodes(setting: Setting, shape: Case, *, has_cycle: bool, has_timers: bool) -> Iterator[Part]:
+    """Yield the jobs that interleave publications: alone, in pairs (burst), and with subscription changes (churn).
+
+    A network with a cycle also gets jobs with subscription changes alone.
+    """
+    start, everyone = subscribed(shape, "C"), shape.routers
+    if has_cycle:  # where subscriptions are flooded, a cycle multiplies the states
+        yield _part(Script(start, everyone, 2, filters=X, contents=X))
+        if has_timers:
+            yield _part(Script(start, everyone, 1, firings=1, filters=X, contents=X))
+    yield _part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X))
+    if Promise.BURST in setting.promises:
+        yield _part(Script(start, publishers=everyone, publications=2, contents=X), Promise.BURST)
+    if Promise.CHURN in setting.promises:
+        for case in (start, subscribed(start, "B")):
+            yield _part(Script(case, ("B",), 2, ("A",), 1, filters=X, contents=X), Promise.CHURN)
 
 
 def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from itertools import islice
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.author_code.numbers import python_type
 from engine.core.contents import Given, given_as, is_node_object
@@ -96,69 +96,91 @@ def _attributes(value: Any) -> dict[str, Any]:
     return attributes
 
 
-def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:  # noqa: C901
+def describe(value: Any, number: Callable[[int], str] = str, room: int = ROOM, depth: int = 0) -> str:
     """Format any value in about `room` characters, like `repr`, but without calling methods that the protocol defines.
 
     `number` formats each integer, also inside containers. `depth` is the level of nesting; from DEEPEST on, the items
     of a container are only counted.
     """
+    if (text := _single(value, number, max(room, 20))) is not None:
+        return text
+    return _Nested(number, room, depth).of_any(value)
 
-    def inner(entry: Any, free: int = room) -> str:
-        return describe(entry, number, free, depth + 1)
 
-    def listed(left: str, items: Iterable[Any], count: int, right: str, text: Any = inner) -> str:
+class _Nested(NamedTuple):
+    """Formats a container or an object, with the arguments of `describe`.
+
+    Containers are read through the methods of their built-in base class, because a subclass may override them.
+    """
+
+    number: Callable[[int], str]
+    room: int
+    depth: int
+
+    def inner(self, entry: Any, free: int | None = None) -> str:
+        """Format an item in about `free` characters, by default in the whole room."""
+        return describe(entry, self.number, self.room if free is None else free, self.depth + 1)
+
+    def listed(self, left: str, items: Iterable[Any], count: int, right: str, text: Any = None) -> str:
         """Join as many of the `count` items as fit between the brackets `left` and `right`, and count the omitted items.
 
-        `text` formats an item, given the number of characters that are still free.
+        `text` formats an item, given the number of characters that are still free. Its default is `inner`.
         """
-        shown, free = list[str](), room
-        for item in items if depth < DEEPEST else ():
+        shown, free, text = list[str](), self.room, text or self.inner
+        for item in items if self.depth < DEEPEST else ():
             if free <= 0 and count - len(shown) > 1:
                 break
             shown.append(text(item, free))
             free -= len(shown[-1]) + 2
         return left + ", ".join(shown + [f"… {count - len(shown):,} more"] * (count > len(shown))) + right
 
-    kind = type(value)
-    if (text := _single(value, number, max(room, 20))) is not None:
-        return text
-    if kind.__module__ == "numpy" and hasattr(kind, "tolist"):
-        return inner(value.item()) if value.ndim == 0 else listed("[", value, len(value), "]")
-    # Containers are read through the methods of their built-in base class, because a subclass may override them.
-    if issubclass(kind, dict):
-        pairs = value.items() if kind.__module__ == "collections" else dict.items(value)
-        return listed("{", pairs, dict.__len__(value), "}", lambda x, n: f"{inner(x[0])}: {inner(x[1], n)}")
-    if issubclass(kind, set | frozenset):
-        base: Any = set if issubclass(kind, set) else frozenset
+    def of_any(self, value: Any) -> str:
+        """Format an array, a dictionary, a set, a sequence or an object."""
+        kind, inner, listed = type(value), self.inner, self.listed
+        if kind.__module__ == "numpy" and hasattr(kind, "tolist"):
+            return inner(value.item()) if value.ndim == 0 else listed("[", value, len(value), "]")
+        if issubclass(kind, dict):
+            pairs = value.items() if kind.__module__ == "collections" else dict.items(value)
+            return listed(
+                "{", pairs, dict.__len__(value), "}", lambda x, n: f"{inner(x[0])}: {inner(x[1], n)}"
+            )
+        if issubclass(kind, set | frozenset):
+            return self.of_set(value)
+        if kind is LongRow:
+            return listed("[", value, len(value), "]")
+        attributes = _attributes(value)
+        # A tuple with attributes is a named tuple, which is formatted like an object.
+        for base in _SEQUENCES:
+            if issubclass(kind, base) and not (base is tuple and attributes):
+                count = base.__len__(value)
+                left, right = ("(", ",)" if count == 1 else ")") if base is tuple else "[]"
+                return listed(left, base.__iter__(value), count, right)
+        return self.of_object(value, attributes)
+
+    def of_set(self, value: Any) -> str:
+        """Format a set with its items in order."""
+        base: Any = set if issubclass(type(value), set) else frozenset
         count, items = base.__len__(value), list(islice(base.__iter__(value), MOST_SORTED))
         if count <= MOST_SORTED and all(type(x) is int or given_as(x) is Given.NODE for x in items):
-            return listed("{", sorted(items), count, "}") if count else "set()"
+            return self.listed("{", sorted(items), count, "}") if count else "set()"
         # Other items are sorted as text, which is slow: allow 256, and an eighth of that per level of nesting.
-        if count > 256 >> 3 * depth:
+        if count > 256 >> 3 * self.depth:
             return f"a set of {count:,} items"
-        return listed("{", sorted(map(inner, items), key=lambda x: (len(x), x)), count, "}", lambda x, _: x)
-    if kind is LongRow:
-        return listed("[", value, len(value), "]")
-    attributes = _attributes(value)
-    # A tuple with attributes is a named tuple, which is formatted below like an object.
-    for base in _SEQUENCES:
-        if issubclass(kind, base) and not (base is tuple and attributes):
-            count = base.__len__(value)
-            left, right = ("(", ",)" if count == 1 else ")") if base is tuple else "[]"
-            return listed(left, base.__iter__(value), count, right)
-    if issubclass(kind, BaseException):
-        arguments = vars(BaseException)["args"].__get__(value)
-        return listed(f"{kind.__name__}(", arguments, len(arguments), ")")
-    if not attributes or is_node_object(value) or issubclass(kind, type) or kind.__module__ == "builtins":
-        return f"<{kind.__name__}>"
-    named_attributes = [pair for pair in attributes.items() if type(pair[0]) is str]
-    return listed(
-        f"{kind.__name__}(",
-        named_attributes,
-        len(named_attributes),
-        ")",
-        lambda x, n: f"{x[0][:ROOM]}={inner(x[1], n)}",
-    )
+        texts = sorted(map(self.inner, items), key=lambda x: (len(x), x))
+        return self.listed("{", texts, count, "}", lambda x, _: x)
+
+    def of_object(self, value: Any, attributes: dict[str, Any]) -> str:
+        """Format an exception by its arguments, and any other object by its stored attributes."""
+        kind = type(value)
+        if issubclass(kind, BaseException):
+            arguments = vars(BaseException)["args"].__get__(value)
+            return self.listed(f"{kind.__name__}(", arguments, len(arguments), ")")
+        if not attributes or is_node_object(value) or issubclass(kind, type) or kind.__module__ == "builtins":
+            return f"<{kind.__name__}>"
+        named = [pair for pair in attributes.items() if type(pair[0]) is str]
+        return self.listed(
+            f"{kind.__name__}(", named, len(named), ")", lambda x, n: f"{x[0][:ROOM]}={self.inner(x[1], n)}"
+        )
 
 
 def _single(value: Any, number: Callable[[int], str], room: int) -> str | None:

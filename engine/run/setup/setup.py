@@ -161,7 +161,7 @@ class Setup:
         floods_per_s = publications * (network.n + 2 * len(network.links)) / scenario.duration_s
         return Events(self.events_per_s * seconds, (self.events_per_s + floods_per_s) * seconds)
 
-    def simulate(  # noqa: C901
+    def simulate(
         self,
         engine: str | Callable[[Model], Simulation],
         compiling: Callable[[str], None] | None,
@@ -174,20 +174,7 @@ class Setup:
         cannot run the protocol, the interpreted engine is used. Raises ScenarioError if the run needs too much memory.
         `saved` is the saved simulation that the caller will load, if any.
         """
-        movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
-        spec, par = self.protocol, as_tuple(self.protocol, self.params | self._given_nodes)
-        model = Model(
-            spec,
-            self.network,
-            par,
-            root=self.root,
-            channels=self.room,
-            seed=self.scenario.seed,
-            radio=self.scenario.radio,
-            topics=_topics(spec, self.scenario, planned),
-            movement=movement,
-            measured={} if movement is not None and not movement.of_clients else self._measured,
-        )
+        spec, model = self.protocol, self._model()
         # The caller has passed a function that creates the simulation.
         if not isinstance(engine, str):
             self.check_memory(compiled=False)
@@ -196,44 +183,66 @@ class Setup:
             reason = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise OutsideSubset(spec.name, [reason])
         code = Code.of(spec, self.scenario.radio)
-        compares_engines = engine == "auto" and nodes <= MAX_NODES
         may_compile = (
             spec.compiled and HAS_NUMBA and (engine == "auto" or (engine == "live" and self.is_large))
         )
+        compares_engines = may_compile and engine == "auto" and len(self.network.ids) <= MAX_NODES
+        events = self._events(planned_s) if compares_engines else None
+        if engine == "compiled" or (may_compile and not self._prefers_interpreted(code, events)):
+            try:
+                return self._compiled(model, code, events, compiling)
+            except OutsideSubset:
+                if engine == "compiled":
+                    raise
+        if events is not None:
+            code.note_interpreted(events)
+        self.check_memory(compiled=False)
+        return InterpretedSimulation(model) if saved is None else snapshot.unloaded(model, saved)
 
-        def prefers_interpreted() -> bool:
-            """Return whether `auto` picks the interpreter: it fits in memory, and compiling is slower or does not fit."""
-            if not compares_engines:
-                return False
-            if code.pays(self._events(planned_s)) and self._fits(compiled=True):
-                return False
-            return self._fits(compiled=False)
+    def _model(self) -> Model:
+        """Return what either engine needs to know about the run."""
+        spec, movement = self.protocol, self.movement
+        return Model(
+            spec,
+            self.network,
+            as_tuple(spec, self.params | self._given_nodes),
+            root=self.root,
+            channels=self.room,
+            seed=self.scenario.seed,
+            radio=self.scenario.radio,
+            topics=_topics(spec, self.scenario, self.schedule.planned),
+            movement=movement,
+            measured={} if movement is not None and not movement.of_clients else self._measured,
+        )
+
+    def _prefers_interpreted(self, code: Code, events: Events | None) -> bool:
+        """Return whether `auto` picks the interpreter: it fits in memory, and compiling is slower or does not fit.
+
+        `events` is None if the engines are not compared.
+        """
+        if events is None or (code.pays(events) and self._fits(compiled=True)):
+            return False
+        return self._fits(compiled=False)
+
+    def _compiled(
+        self, model: Model, code: Code, events: Events | None, compiling: Callable[[str], None] | None
+    ) -> Simulation:
+        """Create the compiled simulation. Raises OutsideSubset if compiling is impossible, or not worth the time."""
 
         def before_compiling(title: str) -> None:
-            """Abort compiling with OutsideSubset if it is not worth the time, and otherwise notify `compiling`."""
             code.note_missing()
-            if prefers_interpreted():
+            if self._prefers_interpreted(code, events):
                 raise OutsideSubset(title, ["compiling would take longer than the run"])
             if compiling is not None:
                 compiling(title)
 
-        if engine == "compiled" or (may_compile and not prefers_interpreted()):
-            self.check_memory(compiled=True)
-            # Importing numba takes a third of a second, so only runs that need it do.
-            from engine.run.simulation.compiled_simulation import CompiledSimulation
+        self.check_memory(compiled=True)
+        # Importing numba takes a third of a second, so only runs that need it do.
+        from engine.run.simulation.compiled_simulation import CompiledSimulation
 
-            try:
-                simulation = CompiledSimulation(model, self.sample_s, before_compiling)
-            except OutsideSubset:
-                if engine == "compiled":
-                    raise
-            else:
-                code.note_loaded(simulation.sim.stack.place)
-                return simulation
-        if compares_engines and may_compile:
-            code.note_interpreted(self._events(planned_s))
-        self.check_memory(compiled=False)
-        return InterpretedSimulation(model) if saved is None else snapshot.unloaded(model, saved)
+        simulation = CompiledSimulation(model, self.sample_s, before_compiling)
+        code.note_loaded(simulation.sim.stack.place)
+        return simulation
 
 
 def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:

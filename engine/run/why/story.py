@@ -71,7 +71,7 @@ class Story:
         return any(hop.end is None for hop in self.hops)
 
 
-def read(  # noqa: C901
+def read(
     records: Iterable[Record], kinds: Collection[int], number: int | None, log: DeliveryLog | None = None
 ) -> Story:
     """Collect from trace records the hops of publication `number`, or of all messages of `kinds` if `number` is None.
@@ -79,64 +79,93 @@ def read(  # noqa: C901
     For a publication, `kinds` are the kinds of message that carry publications. The trace must have all their records.
     `log` is the delivery log of the traced run, which names the publisher and has the hops of the deliveries.
     """
-    story, sent = Story(), dict[int, Record]()
-    received = story.received
-    routes = Routes(kinds, number or 0, log)
-    in_flight: dict[int, Record] = {}  # frames that nobody has received or missed yet
-    delayed: dict[tuple[int, int], float] = {}  # by sequence number and receiver: when the copy is due
-
-    def add(record: Record, to: int, end: float | None, outcome: str) -> int:
-        """Append a hop for this send record, and return its index."""
-        _, t, seq, cause, v, _, _, m = record
-        story.hops.append(Hop(seq, cause, parents[seq], t, v, to, m, end, outcome))
-        return len(story.hops) - 1
-
+    reader = _Reader(Routes(kinds, number or 0, log), number)
+    sent = reader.sent
     # A send is remembered; each reception or drop of it then becomes one hop.
-    parents: dict[int, int] = {}
     for record in records:
         code = record[0]
         # A send is (SEND, t, seq, cause, sender, to, kind, message).
         if code == SEND and record[6] in kinds and (number is None or number in publications_in(record[7])):
-            seq, cause, v = record[2], record[3], record[4]
-            sent[seq] = in_flight[seq] = record
-            parents[seq] = parent_hop = received.get((routes.follow(record) if number else cause, v), NONE)
-            if routes.is_tied:
-                story.tied_frames.add(seq)
-            # The hop that brought the publication to this sender was not ignored after all.
-            if parent_hop != NONE and story.hops[parent_hop].outcome == IGNORED:
-                story.hops[parent_hop].outcome = PASSED_ON
+            reader.on_send(record)
         elif code == RECV and record[2] in sent:
-            _, t, seq, w, _, _ = record
-            in_flight.pop(seq, None)
-            delayed.pop((seq, w), None)
-            received[seq, w] = add(sent[seq], w, t, IGNORED)
-            if number:
-                routes.follow(record)
+            reader.on_reception(record)
         elif code == DROP and record[2] in sent:
-            _, t, seq, w, _, _, reason = record
-            in_flight.pop(seq, None)
-            delayed.pop((seq, w), None)
-            add(sent[seq], w, t, REASONS[reason])
-        # A command has changed the arrival time of the copy for receiver w.
+            reader.on_drop(record)
         elif code == RESCHEDULE and record[2] in sent:
-            _, _, seq, until, _, w = record[:6]
-            in_flight.pop(seq, None)
-            delayed[seq, w] = until
+            reader.on_reschedule(record)
         # A delivery is (DELIVER, t, cause, node, channel, publication).
         elif code == DELIVER and record[5] == number:
-            _, t, cause, v, _, _ = record
-            if v in story.delivered:
-                hop, outcome = received.get((cause, v), NONE), DUPLICATE
-            else:
-                hop, outcome = received.get((routes.follow(record), v), NONE), DELIVERED
-                story.delivered[v], story.arrivals[v] = t, hop
-                if routes.is_tied:
-                    story.tied_arrivals.add(v)
-            if hop != NONE and story.hops[hop].outcome != DELIVERED:
-                story.hops[hop].outcome = outcome
-    # Frames without an outcome are still in flight.
-    for record in in_flight.values():
-        add(record, record[5], None, ON_ITS_WAY)
-    for (seq, w), due in delayed.items():
-        story.hops[add(sent[seq], w, None, ON_ITS_WAY)].due = due
-    return story
+            reader.on_delivery(record)
+    return reader.finish()
+
+
+class _Reader:
+    """Builds a story from the trace records that concern it, in their order."""
+
+    def __init__(self, routes: Routes, number: int | None) -> None:
+        self.story, self.routes, self.number = Story(), routes, number
+        self.sent: dict[int, Record] = {}  # by sequence number
+        self.parents: dict[int, int] = {}  # by sequence number: the `parent` of the frame's hops
+        self.in_flight: dict[int, Record] = {}  # frames that nobody has received or missed yet
+        self.delayed: dict[
+            tuple[int, int], float
+        ] = {}  # by sequence number and receiver: when the copy is due
+
+    def on_send(self, record: Record) -> None:
+        story, seq, cause, v = self.story, record[2], record[3], record[4]
+        self.sent[seq] = self.in_flight[seq] = record
+        copy = self.routes.follow(record) if self.number else cause
+        self.parents[seq] = parent_hop = story.received.get((copy, v), NONE)
+        if self.routes.is_tied:
+            story.tied_frames.add(seq)
+        # The hop that brought the publication to this sender was not ignored after all.
+        if parent_hop != NONE and story.hops[parent_hop].outcome == IGNORED:
+            story.hops[parent_hop].outcome = PASSED_ON
+
+    def on_reception(self, record: Record) -> None:
+        _, t, seq, w, _, _ = record
+        self.story.received[seq, w] = self._end(seq, w, t, IGNORED)
+        if self.number:
+            self.routes.follow(record)
+
+    def on_drop(self, record: Record) -> None:
+        _, t, seq, w, _, _, reason = record
+        self._end(seq, w, t, REASONS[reason])
+
+    def on_reschedule(self, record: Record) -> None:
+        """Note that a command has changed the arrival time of the copy for one receiver."""
+        _, _, seq, until, _, w = record[:6]
+        self.in_flight.pop(seq, None)
+        self.delayed[seq, w] = until
+
+    def on_delivery(self, record: Record) -> None:
+        story, (_, t, cause, v, _, _) = self.story, record
+        if v in story.delivered:
+            hop, outcome = story.received.get((cause, v), NONE), DUPLICATE
+        else:
+            hop, outcome = story.received.get((self.routes.follow(record), v), NONE), DELIVERED
+            story.delivered[v], story.arrivals[v] = t, hop
+            if self.routes.is_tied:
+                story.tied_arrivals.add(v)
+        if hop != NONE and story.hops[hop].outcome != DELIVERED:
+            story.hops[hop].outcome = outcome
+
+    def finish(self) -> Story:
+        """Add the hops that have no outcome because they are still in flight, and return the story."""
+        for seq, record in self.in_flight.items():
+            self._add(seq, record[5], None, ON_ITS_WAY)
+        for (seq, w), due in self.delayed.items():
+            self.story.hops[self._add(seq, w, None, ON_ITS_WAY)].due = due
+        return self.story
+
+    def _end(self, seq: int, to: int, end: float, outcome: str) -> int:
+        """Append the hop of a copy that has arrived or was lost, and return its index."""
+        self.in_flight.pop(seq, None)
+        self.delayed.pop((seq, to), None)
+        return self._add(seq, to, end, outcome)
+
+    def _add(self, seq: int, to: int, end: float | None, outcome: str) -> int:
+        """Append a hop of the frame with this sequence number, and return its index."""
+        _, t, _, cause, v, _, _, m = self.sent[seq]
+        self.story.hops.append(Hop(seq, cause, self.parents[seq], t, v, to, m, end, outcome))
+        return len(self.story.hops) - 1
