@@ -84,7 +84,7 @@ def _own_fields(base: Mapping[str, Any]) -> dict[str, Any]:
     return fields
 
 
-def _read_inputs(  # noqa: C901
+def _read_inputs(
     base: Mapping[str, Any], converted: dict[str, Any], varied: Mapping[str, Any], converter: Converter
 ) -> None:
     """Convert the values of the axes `topology` and `mobility` in place, and add the topology to the `converted` base.
@@ -116,17 +116,12 @@ def _read_inputs(  # noqa: C901
     mobilities = [fields.get("mobility", STATIC) for fields in network_fields]
     # On separate axes, a movement file must give the same paths on every network.
     if movements and not is_paired:
-        mobilities = []
-        for value in movements["values"]:
-            if not is_file(value):
-                mobilities.append(converter.value(value, "mobility"))
-                continue
-            paths, *others = (read(topology, value)["mobility"] for topology in topologies)
-            if any(other != paths for other in others):
-                allowed = 'one axis {"zip": […]} that pairs each network with its movement file'
-                problem = "this file gives other movements on each network of the axis topology"
-                raise ScenarioError("mobility", _name(value, 0), allowed, problem)
-            mobilities.append(paths)
+        mobilities = [
+            _same_paths(x, [read(topology, x)["mobility"] for topology in topologies])
+            if is_file(x)
+            else converter.value(x, "mobility")
+            for x in movements["values"]
+        ]
     if movements:
         _set_values(movements, mobilities)
     if networks:
@@ -137,6 +132,16 @@ def _read_inputs(  # noqa: C901
         parts = network_axis["zip"] if "zip" in network_axis else [dict(networks)]
         network_axis.clear()
         network_axis["zip"] = [*parts, {"path": "mobility", "values": mobilities, "labels": labels}]
+
+
+def _same_paths(file: Any, on_each_network: list[Any]) -> Any:
+    """Return the movements that a file gives on the first network. Raises ScenarioError if they differ on another."""
+    paths, *others = on_each_network
+    if any(other != paths for other in others):
+        allowed = 'one axis {"zip": […]} that pairs each network with its movement file'
+        problem = "this file gives other movements on each network of the axis topology"
+        raise ScenarioError("mobility", _name(file, 0), allowed, problem)
+    return paths
 
 
 def _set_values(part: dict[str, Any], converted: list[Any]) -> None:

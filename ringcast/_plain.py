@@ -57,23 +57,13 @@ class Converter:
             refuse_degrees(document)
         return document
 
-    def value(self, value: Any, path: str) -> Any:  # noqa: C901
+    def value(self, value: Any, path: str) -> Any:
         """Convert the value of the field at this path to JSON data. Raises: ScenarioError"""
         if path.count(".") > MAX_DEPTH:
             raise ScenarioError(path[:80], "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         if is_graph(value) and path == "topology":
             return as_topology(value, self.labels, path)
-        if is_frame(value):
-            value = as_rows(value, path)
-        if path == "radio" and isinstance(value, str):
-            value = {"kind": value}
-        if PROTOCOL_NAME.fullmatch(path):
-            value = self._registered(value, path)
-        value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)
-        if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
-            value = list(islice(value, MAX_LINKS + 1))
-        if (param := self._param(path)) is not None and param.kind != "node":
-            value = spelt(param, value)
+        value = self._unwrapped(value, path)
         # In a field that names nodes, labels become node ids. Other containers are converted item by item.
         role = self._role(path)
         if role in (ONE_NODE, NEW_NODE):
@@ -89,6 +79,21 @@ class Converter:
             return {key_of(key): self.value(inner, f"{path}.{key}") for key, inner in value.items()}
         if is_list(value):
             return [self.value(inner, f"{path}.{k}") for k, inner in enumerate(in_order(value))]
+        return value
+
+    def _unwrapped(self, value: Any, path: str) -> Any:
+        """Expand a short form, such as the name of a radio or protocol, and turn a library's object into Python's."""
+        if is_frame(value):
+            value = as_rows(value, path)
+        if path == "radio" and isinstance(value, str):
+            value = {"kind": value}
+        if PROTOCOL_NAME.fullmatch(path):
+            value = self._registered(value, path)
+        value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)
+        if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
+            value = list(islice(value, MAX_LINKS + 1))
+        if (param := self._param(path)) is not None and param.kind != "node":
+            value = spelt(param, value)
         return value
 
     def _registered(self, value: Any, path: str) -> Any:

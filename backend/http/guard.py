@@ -55,10 +55,10 @@ class Guard:
         self.settings = settings = state.settings
         self.hosts = {host_name(host) for host in settings.allowed_hosts | own_names(state.host)}
 
-    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:  # noqa: C901
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Refuse a request with a foreign Host or Origin, or with too large a body. Pass other requests to the application.
 
-        The body's size is checked both by Content-Length and while it is read. Every HTTP response gets security headers.
+        Every HTTP response gets security headers.
         """
         if scope["type"] not in ("http", "websocket"):
             await self.app(scope, receive, send)
@@ -83,11 +83,16 @@ class Guard:
         if problem is not None:
             await answer(421 if problem.path == "Host" else 403, problem)(scope, receive, send_with_headers)
             return
+        await self._serve_within_limit(scope, receive, send_with_headers, headers.get("content-length", ""))
+
+    async def _serve_within_limit(
+        self, scope: Scope, receive: Receive, send: Send, content_length: str
+    ) -> None:
+        """Pass a request to the application, but answer 413 if its Content-Length or its body exceeds the limit."""
         # This wrapper counts the bytes that the application reads, because a request need not have a Content-Length.
         body = Body(receive, self.settings.max_body)
-        content_length = headers.get("content-length", "")
         if content_length.isdigit() and int(content_length) > self.settings.max_body:
-            await self._too_big(scope, send_with_headers, receive, int(content_length))
+            await self._too_big(scope, send, receive, int(content_length))
             return
         # Once the application has begun its response, it is too late to answer 413.
         started = False
@@ -97,7 +102,7 @@ class Guard:
             nonlocal started
             if not body.too_big:
                 started = True
-                await send_with_headers(message)
+                await send(message)
 
         try:
             await self.app(scope, body, unless_too_big)
@@ -105,7 +110,7 @@ class Guard:
             if not (started or body.too_big):  # else answered and logged already
                 raise
         if body.too_big and not started:
-            await self._too_big(scope, send_with_headers, receive, body.size)
+            await self._too_big(scope, send, receive, body.size)
 
     def _is_ours(self, host: str, scope: Scope) -> bool:
         """Whether this server may answer for the host. DNS rebinding needs a name, so IP addresses are safe."""

@@ -280,7 +280,7 @@ class Link:
         if self._waiting or self._broadcasts:
             self._flush()
 
-    def _take(self, frame: bytes, address: Address) -> str | None:  # noqa: C901
+    def _take(self, frame: bytes, address: Address) -> str | None:
         """Decrypt a frame, check that it is fresh, and handle it as a handshake, unicast, broadcast or acknowledgement.
 
         Return the name of the counter for a dropped frame, or None if nothing remains to be counted.
@@ -301,13 +301,8 @@ class Link:
             return None
         except DecodeError, RecursionError:
             return "malformed"
-        # The frame has this node's id: it is our own frame, or comes from a node with the same name.
         if sender == self._v:
-            if boot != self._cipher.boot:
-                self._context.warn("own name", f"a node at {shown(address)} has the same name as this node")
-            elif address in self._unheard:
-                log.warning("the peer %s is this node itself", shown(address))
-            self._unheard.pop(address, None)
+            self._take_own(boot, address)
             return None
         is_broadcast = what is What.BROADCAST
         if not is_broadcast and to != self._v:
@@ -322,9 +317,23 @@ class Link:
             address,
             self._context.time(),
         )
+        return self._take_fresh(sender, neighbour, what, number, items)
+
+    def _take_own(self, boot: int, address: Address) -> None:
+        """Handle a frame with this node's id: it is our own frame, or comes from a node with the same name."""
+        if boot != self._cipher.boot:
+            self._context.warn("own name", f"a node at {shown(address)} has the same name as this node")
+        elif address in self._unheard:
+            log.warning("the peer %s is this node itself", shown(address))
+        self._unheard.pop(address, None)
+
+    def _take_fresh(
+        self, sender: int, neighbour: Neighbour, what: What, number: int, items: list[Raw]
+    ) -> str | None:
+        """Handle a neighbour's frame that has passed all checks. The result is that of `_take`."""
         if what is What.UNICAST:
             return self._take_unicast(sender, neighbour, number, items)
-        if is_broadcast:
+        if what is What.BROADCAST:
             for item in items:
                 self.upper.receive(sender, item)
         else:

@@ -45,6 +45,45 @@ def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
     return max(2, min(MAX_WAVES, -(-total_chunks // chunks_per_wave))), chunks_per_wave
 
 
+class _Running:
+    """The waves that are under way. Each has a thread."""
+
+    def __init__(self, session: Session, tag: str) -> None:
+        self._session, self._tag = session, tag
+        self._ended: SimpleQueue[BaseException | None] = SimpleQueue()
+        self.count = 0
+
+    def start(self, play_wave: Callable[[], None]) -> None:
+        """Start a thread that simulates a wave and reports its end to `wait`."""
+
+        def work() -> None:
+            try:
+                play_wave()
+            except BaseException as error:
+                self._ended.put(error)
+            else:
+                self._ended.put(None)
+
+        self._session.thread(work, self._tag).start()
+        self.count += 1
+
+    def wait(self) -> BaseException | None:
+        """Wait up to POLL_S for a wave to end, and return its error if it failed."""
+        try:
+            error = self._ended.get(timeout=POLL_S)
+        except Empty:
+            return None
+        self.count -= 1
+        return error
+
+    def cancel(self) -> None:
+        """Cancel repeatedly until all waves have ended, because a cancel misses a Spark job that has not started yet."""
+        while self.count:
+            with suppress(Exception):  # Spark may have died, which ends the waves too
+                self._session.cancel(self._tag)
+            self.wait()
+
+
 class Waves:
     """Simulates chunks of one sweep on Spark. `program` is None if the workers have Ringcast installed.
 
@@ -79,57 +118,27 @@ class Waves:
     def __exit__(self, *_: object) -> None:
         self._sent.close()
 
-    def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:  # noqa: C901
+    def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
         """Simulate the chunks with these numbers, in about this order. After an error, the other waves are cancelled.
 
         `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.
         Raises: the first error of Spark, `store` or `poll`.
         """
-        # A wave is a small Spark job with a few chunks, and is identified by the number of its first chunk.
-        waiting, running = iter(numbers), set[int]()
-        ended: SimpleQueue[tuple[int, BaseException | None]] = SimpleQueue()
-
-        def start(wave: list[int]) -> None:
-            """Start a thread that simulates the wave and reports its end in `ended`."""
-
-            def work() -> None:
-                try:
-                    self._play_wave(wave, store)
-                except BaseException as error:
-                    ended.put((wave[0], error))
-                else:
-                    ended.put((wave[0], None))
-
-            self._session.thread(work, self._tag).start()
-            running.add(wave[0])
-
-        def wait() -> BaseException | None:
-            """Wait up to POLL_S for a wave to end, and return its error if it failed."""
-            try:
-                first, error = ended.get(timeout=POLL_S)
-            except Empty:
-                return None
-            running.discard(first)
-            return error
-
+        waiting, running = iter(numbers), _Running(self._session, self._tag)
         try:
             while True:
                 poll()
                 max_running, chunks_per_wave = wave_shape(
                     self._session.slots, self._chunk_bytes, local=self._session.local
                 )
-                while len(running) < max_running and (wave := list(islice(waiting, chunks_per_wave))):
-                    start(wave)
-                if not running:
+                while running.count < max_running and (wave := list(islice(waiting, chunks_per_wave))):
+                    running.start(partial(self._play_wave, wave, store))
+                if not running.count:
                     return
-                if error := wait():
+                if error := running.wait():
                     raise error
         except Exception:
-            # Cancel repeatedly, because a cancel misses a wave whose Spark job has not started yet.
-            while running:
-                with suppress(Exception):  # Spark may have died, which ends the waves too
-                    self._session.cancel(self._tag)
-                wait()
+            running.cancel()
             raise
 
     def _play_wave(self, wave: list[int], store: Store) -> None:

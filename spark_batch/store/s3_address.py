@@ -5,7 +5,7 @@ although AWS_REGION is set.
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from urllib.parse import parse_qsl, unquote
 
@@ -49,16 +49,12 @@ def is_s3(text: str) -> bool:
     return text.strip().lower().startswith("s3://")
 
 
-def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa: C901
+def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
     """Parse an S3 address. Its options override the environment variables in `env`. Raises: ScenarioError"""
 
     def refused(problem: str, allowed: str) -> ScenarioError:
         """Return the error for this address, with its secrets removed."""
         return ScenarioError(option, without_secrets(text), allowed, problem)
-
-    def variable(*names: str) -> str | None:
-        """Return the value of the first of these environment variables that is not empty, or None."""
-        return next(filter(None, (env.get(name, "").strip() for name in names)), None)
 
     # The form is s3://[KEY:SECRET@]BUCKET/PATH[?OPTIONS].
     location, _, query = text.strip()[len("s3://") :].partition("?")
@@ -83,6 +79,20 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa:
             "not a path in a bucket",
             "names in UTF-8 between slashes, without ., .., \\ or control characters",
         )
+    endpoint, scheme, region = _store(query, env, refused)
+    return S3Address(
+        bucket, "/".join(parts), endpoint, scheme, region, access_key or None, secret_key or None
+    )
+
+
+def _store(
+    query: str, env: Mapping[str, str], refused: Callable[[str, str], ScenarioError]
+) -> tuple[str | None, str, str | None]:
+    """Return the endpoint, the scheme and the region that an address's options and the environment give."""
+
+    def variable(*names: str) -> str | None:
+        """Return the value of the first of these environment variables that is not empty, or None."""
+        return next(filter(None, (env.get(name, "").strip() for name in names)), None)
 
     pairs = parse_qsl(query, keep_blank_values=True)
     options = dict(pairs)
@@ -103,6 +113,4 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:  # noqa:
         raise refused("the region is not a name", "a region such as eu-central-1 in AWS_REGION or region")
     if region is None and endpoint is not None:
         region = DEFAULT_REGION
-    return S3Address(
-        bucket, "/".join(parts), endpoint, scheme, region, access_key or None, secret_key or None
-    )
+    return endpoint, scheme, region

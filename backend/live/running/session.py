@@ -282,7 +282,7 @@ class Session(Actor):
 
     # --- time
 
-    def play_slice(self) -> bool:  # noqa: C901
+    def play_slice(self) -> bool:
         """Simulate the main run for a few milliseconds towards its target time. Return True if more is due at once.
 
         The target comes from the playback state, and is limited by the fast start-up and by line breakpoints. Afterwards
@@ -317,6 +317,13 @@ class Session(Actor):
             return False
         if not reached_target:
             return True
+        self._reach_target(state_before, was_replaying)
+        # If a limit has shortened this slice, more simulation is due at once.
+        return target == limit
+
+    def _reach_target(self, state_before: State, was_replaying: bool) -> None:
+        """Update the playback and the viewers after a slice that has reached its target, given the playback before it."""
+        playback, run = self.playback, self.run
         playback.reached(run.now)
         if was_replaying:
             # The replay is over, so add its samples to the history before the viewers get the complete state.
@@ -330,8 +337,6 @@ class Session(Actor):
         elif playback.state is not state_before:
             self.emit(at_once=True)
         self.main.changed |= playback.state is not state_before
-        # If a limit has shortened this slice, more simulation is due at once.
-        return target == limit
 
     def _hurry_limit(self) -> float:
         """Return the virtual time up to which the start-up may be fast-forwarded now, or infinity if no limit applies.
