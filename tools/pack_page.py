@@ -25,7 +25,8 @@ STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/real/", "backend/server/",
     "backend/live/running/testbed_session", "engine/compiled/", "engine/kernels/",
-    "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
+    "engine/networks/data/bake", "engine/networks/data/mapped",
+    "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",

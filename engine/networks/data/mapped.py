@@ -11,6 +11,8 @@ This takes minutes for the largest network, so it runs only when the built-in da
 import math
 from collections.abc import Sequence
 
+import networkx as nx
+
 from engine.core.ordered_sum import ordered_sum
 from engine.core.rng import Stream
 from engine.networks.packing import BESIDE, push_apart
@@ -106,19 +108,16 @@ def _anchors(
             points[v] = (px, py)
     stream = Stream(len(where), "mapped")
     # If no node has map coordinates, start with node 0 at the origin.
-    frontier = [v for v, p in enumerate(points) if p is not None] or [0]
-    points[frontier[0]] = points[frontier[0]] or (0.0, 0.0)
-    while frontier:
-        next_frontier = sorted({w for v in frontier for w in adjacency[v] if points[w] is None})
+    starts = located or [0]
+    points[starts[0]] = points[starts[0]] or (0.0, 0.0)
+    _, *layers = nx.bfs_layers(nx.from_dict_of_lists(dict(enumerate(adjacency))), starts)
+    for layer in layers:
         neighbour_points = {
-            v: [p for w in adjacency[v] if (p := points[w]) is not None] for v in next_frontier
+            v: [p for w in adjacency[v] if (p := points[w]) is not None] for v in sorted(layer)
         }
-        for v in next_frontier:
-            mx, my = (
-                ordered_sum(p[a] for p in neighbour_points[v]) / len(neighbour_points[v]) for a in (0, 1)
-            )
+        for v, around in neighbour_points.items():
+            mx, my = (ordered_sum(p[a] for p in around) / len(around) for a in (0, 1))
             points[v] = (mx + stream.uniform() - 0.5, my + stream.uniform() - 0.5)
-        frontier = next_frontier
     return [p for p in points if p is not None]
 
 

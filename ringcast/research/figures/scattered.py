@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from math import cos, pi, sin
 from typing import Any
 
+lazy import networkx as nx
+
 from engine.core.rng import Stream
 from engine.networks.network import Network
 from ringcast.research.figures.mesh_runs import GAP_S, Case, Columns, System, messages, play
@@ -95,19 +97,12 @@ def written_down(x: Sequence[float], y: Sequence[float], links: Sequence[tuple[i
 def shortest_tree(seed: int) -> dict[str, Any]:
     """The network of a seed with the links of its minimum spanning tree only."""
     graph = network(seed)
-    squared_lengths = {
-        (a, b): (graph.x[a] - graph.x[b]) ** 2 + (graph.y[a] - graph.y[b]) ** 2 for a, b in graph.links
-    }
-    # Prim's algorithm: repeatedly add the shortest link that has exactly one end in the tree.
-    reached, tree = {0}, []
-    while len(reached) < graph.n:
-        link = min(
-            (x for x in squared_lengths if (x[0] in reached) != (x[1] in reached)),
-            key=squared_lengths.__getitem__,
-        )
-        reached.update(link)
-        tree.append(link)
-    return written_down(graph.x, graph.y, tree)
+    weighted: nx.Graph[int] = nx.Graph()
+    weighted.add_weighted_edges_from(
+        (a, b, (graph.x[a] - graph.x[b]) ** 2 + (graph.y[a] - graph.y[b]) ** 2) for a, b in graph.links
+    )
+    links = nx.minimum_spanning_edges(weighted, algorithm="prim", data=False)
+    return written_down(graph.x, graph.y, [(min(link), max(link)) for link in links])
 
 
 def misplaced(seed: int, *, peers: float = 1.0, by: float | None = None) -> dict[str, Any]:
