@@ -65,6 +65,15 @@ def decode(data: bytes) -> Frame:
     return frame
 
 
+RECORDS = {
+    7: ("sends", "dfIIiiiB"),
+    8: ("drops", "dIIBB"),
+    10: ("deliveries", "dIi"),
+    12: ("rescheduled", "ddIIiB"),
+}
+"""The sections that are lists of records: their field of the frame, and the type code of each column."""
+
+
 def _section(frame: Frame, tag: int, id: int, k: int, read: Reader) -> None:
     """Read the section with this tag, which has k entries, into the frame."""
     take = read.take
@@ -85,20 +94,15 @@ def _section(frame: Frame, tag: int, id: int, k: int, read: Reader) -> None:
             assert start[-1] == k
         values = take("i", start[-1])
         frame.positions = (index, [values[a:b] for a, b in pairwise(start)])
-    elif tag == 7:
-        frame.sends = list(zip(*(take(code, k) for code in "dfIIiiiB"), strict=True))
-    elif tag == 8:
-        frame.drops = list(zip(*(take(code, k) for code in "dIIBB"), strict=True))
-    elif tag == 9:
-        times, wrong = take("d", k), take("i", id * k)
-        frame.samples = [(t, tuple(wrong[layer * k + i] for layer in range(id))) for i, t in enumerate(times)]
-    elif tag == 10:
-        frame.deliveries = list(zip(*(take(code, k) for code in "dIi"), strict=True))
     elif tag == 11:
         assert k == frame.n
         frame.places = list(zip(take("f", k), take("f", k), strict=True))
-    elif tag == 12:
-        frame.rescheduled = list(zip(*(take(code, k) for code in "ddIIiB"), strict=True))
+    elif tag in RECORDS:
+        name, codes = RECORDS[tag]
+        setattr(frame, name, list(zip(*(take(code, k) for code in codes), strict=True)))
+    elif tag == 9:
+        times, wrong = take("d", k), take("i", id * k)
+        frame.samples = [(t, tuple(wrong[layer * k + i] for layer in range(id))) for i, t in enumerate(times)]
     else:
         raise AssertionError(f"section {tag} is not in the document")
 

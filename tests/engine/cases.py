@@ -81,6 +81,15 @@ def made(document: Document, engine: str) -> Run | str:
         return str(refused)
 
 
+def _resumed(run: Run) -> list[Run]:
+    """Return a run that is resumed from a snapshot, and one from the state that a large run keeps, if it can be large."""
+    twins = [Run.resume(run.snapshot(), trace="all")]
+    with patch("engine.run.setup.setup.LARGE_NODES", 0):
+        if run.is_large:
+            twins.append(Run(run.scenario, trace="all", saved=run.kept()))
+    return twins
+
+
 def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
     """Simulate random scenario `number` on both engines, and return descriptions of their differences.
 
@@ -121,10 +130,7 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             counts["command refused" if errors[0] else "commands"] += 1
             if found := differences(slow.drain(), fast.drain()):
                 return [f"command {command}{line}" for line in found]
-            twins.append(Run.resume(fast.snapshot(), trace="all"))
-            with patch("engine.run.setup.setup.LARGE_NODES", 0):
-                if fast.is_large:
-                    twins.append(Run(fast.scenario, trace="all", saved=fast.kept()))
+            twins += _resumed(fast)
     counts[f"events on {radio_of(number)}"] += slow.events
     counts["engine events"] += slow.events
     counts["deliveries"] += slow.simulation.delivery_log().tallies()["delivered"]

@@ -25,41 +25,53 @@ def violations(source: str, own: str, name: str = "<source>") -> list[str]:
     return messages
 
 
-def _in_function(function: ast.FunctionDef, own: str) -> Iterator[tuple[int, str]]:
-    """Yield (line, problem) for each access to another node's state, and each write to a layer other than `own`."""
-    bound: dict[str, str] = {}  # local name: its layer
+class _Aliases:
+    """The local names of a function that stand for a layer's state, or for a part of it."""
 
-    def layer(node: ast.expr) -> str | None:
+    def __init__(self, function: ast.FunctionDef) -> None:
+        self.bound: dict[str, str] = {}  # local name: its layer
+        for node in ast.walk(function):
+            if isinstance(node, ast.Assign):
+                for target in node.targets:
+                    for left, right in _pairs(target, node.value):
+                        origin = self.layer(right) or (
+                            self.root(right) if isinstance(right, ast.Subscript) else None
+                        )
+                        if isinstance(left, ast.Name) and origin is not None:
+                            self.bound[left.id] = origin
+
+    def layer(self, node: ast.expr) -> str | None:
         """Return the key of the layer that an expression such as `st.tree`, or an alias of it, refers to."""
         if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name) and node.value.id == "st":
             return node.attr
-        return bound.get(node.id) if isinstance(node, ast.Name) else None
+        return self.bound.get(node.id) if isinstance(node, ast.Name) else None
 
-    def root(node: ast.expr) -> str | None:
+    def root(self, node: ast.expr) -> str | None:
         """The layer that an indexed expression belongs to."""
         while isinstance(node, ast.Subscript):
             node = node.value
         if isinstance(node, ast.Name):
-            return bound.get(node.id)
-        return layer(node.value) if isinstance(node, ast.Attribute) else None
+            return self.bound.get(node.id)
+        return self.layer(node.value) if isinstance(node, ast.Attribute) else None
 
-    for node in ast.walk(function):
-        if isinstance(node, ast.Assign):
-            for target in node.targets:
-                for left, right in _pairs(target, node.value):
-                    origin = layer(right) or (root(right) if isinstance(right, ast.Subscript) else None)
-                    if isinstance(left, ast.Name) and origin is not None:
-                        bound[left.id] = origin
+
+def _in_function(function: ast.FunctionDef, own: str) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) for each access to another node's state, and each write to a layer other than `own`."""
+    aliases = _Aliases(function)
     indexed = {id(x.value): x for x in ast.walk(function) if isinstance(x, ast.Subscript)}
     for node in ast.walk(function):
-        if isinstance(node, ast.Attribute) and (of := layer(node.value)) is not None and of not in FREE:
+        if (
+            isinstance(node, ast.Attribute)
+            and (of := aliases.layer(node.value)) is not None
+            and of not in FREE
+        ):
             subscript = indexed.get(id(node))
             if subscript is None:
                 yield node.lineno, f"{of}.{node.attr} is used without the index of a node"
             elif not (isinstance(subscript.slice, ast.Name) and subscript.slice.id == "v"):
                 yield node.lineno, f"{of}.{node.attr}[{ast.unparse(subscript.slice)}] is another node's state"
         if isinstance(node, ast.Subscript) and isinstance(node.ctx, ast.Store):
-            of = root(node)
+            of = aliases.root(node)
             if of is not None and of != own:
                 yield node.lineno, f"writes layer {of} from layer {own}"
 

@@ -57,7 +57,7 @@ class Roll(NamedTuple):
     who: Annotated[Ints, Int("node", 0, "node")]
 
 
-def stray(st: Any, net: Net, v: int) -> None:
+def stray(st: Any, net: Net, v: int) -> None:  # noqa: C901 - the compiled subset of Python has no tables of functions
     """At node 1, commit the violation that the parameter `fault` selects, such as an invalid slot or endless sends."""
     fault, odd = st.par.fault, st.odd
     if v != 1:

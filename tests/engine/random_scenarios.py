@@ -13,7 +13,7 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from engine.commands.node_registry import NodeRegistry
-from engine.core.declare import Input, Kind, ProtocolSpec, Seconds, fields
+from engine.core.declare import Input, Kind, Param, ProtocolSpec, Seconds, fields
 from engine.core.errors import ScenarioError
 from engine.mobility.registry import AnyMobility
 from engine.networks.clients import Clients
@@ -80,35 +80,40 @@ def topology(r: Random) -> Document:
             named = [{"id": f"n{v}"} for v in range(n)]
             return {"kind": "explicit", "nodes": named, "links": [[f"n{a}", f"n{b}"] for a, b in chosen]}
         case _:
-            side = 40.0 * n**0.5
-            nodes: list[Document] = [
-                {"id": f"n{v}", "x": r.uniform(0, side), "y": r.uniform(0, side)} for v in range(n)
-            ]
-            if r.random() < 0.5:
-                nodes = [{**node, "z": r.uniform(0, 30)} for node in nodes]
-            return {"kind": "explicit", "nodes": nodes, "range_m": r.uniform(30, 90)}
+            return scattered(r, n)
+
+
+def scattered(r: Random, n: int) -> Document:
+    """Return n nodes at random positions, half of the time with heights, and a random range."""
+    side = 40.0 * n**0.5
+    nodes: list[Document] = [
+        {"id": f"n{v}", "x": r.uniform(0, side), "y": r.uniform(0, side)} for v in range(n)
+    ]
+    if r.random() < 0.5:
+        nodes = [{**node, "z": r.uniform(0, 30)} for node in nodes]
+    return {"kind": "explicit", "nodes": nodes, "range_m": r.uniform(30, 90)}
+
+
+def any_setting(r: Random, p: Param, ids: list[str]) -> Any:
+    """Return a random value for one parameter."""
+    if p.kind == "choice":
+        return r.choice(p.choices)[0]
+    if p.chooses_nodes:
+        return r.choice(["*", {"share": 0.5}, r.sample(ids, r.randint(1, len(ids)))])
+    if p.kind == "node":
+        return r.choice(["", *ids])
+    if p.kind == "float":
+        return r.choice([1.0, r.uniform(max(0.3, p.lo), min(4.0, p.hi))])
+    if p.name == "max_neighbours":
+        return r.choice([1, 2, 3, 5, 256])
+    if p.name == "max_depth":
+        return r.choice([0, 1, 3, 30, 20_000])
+    return r.randint(int(p.lo), min(int(p.hi), 12))
 
 
 def parameters(r: Random, spec: ProtocolSpec, ids: list[str]) -> Document:
     """Return random values for some of the protocol's parameters. Periods are long enough to keep the case fast."""
-    given: Document = {}
-    for p in spec.all_params():
-        if r.random() < 0.5:
-            continue
-        if p.kind == "choice":
-            given[p.name] = r.choice(p.choices)[0]
-        elif p.chooses_nodes:
-            given[p.name] = r.choice(["*", {"share": 0.5}, r.sample(ids, r.randint(1, len(ids)))])
-        elif p.kind == "node":
-            given[p.name] = r.choice(["", *ids])
-        elif p.kind == "float":
-            given[p.name] = r.choice([1.0, r.uniform(max(0.3, p.lo), min(4.0, p.hi))])
-        elif p.name == "max_neighbours":
-            given[p.name] = r.choice([1, 2, 3, 5, 256])
-        elif p.name == "max_depth":
-            given[p.name] = r.choice([0, 1, 3, 30, 20_000])
-        else:
-            given[p.name] = r.randint(int(p.lo), min(int(p.hi), 12))
+    given = {p.name: any_setting(r, p, ids) for p in spec.all_params() if r.random() >= 0.5}
     if "hello_timeout_s" in given or "hello_s" in given:
         given["hello_timeout_s"] = given.get("hello_s", 1.0) * (
             r.choice([1.5, 3.2, 20.0]) if r.random() < 0.97 else 0.9
@@ -261,43 +266,54 @@ class Maker:
     def _draft(self, do: str) -> Document:
         """Return a command of this name with random fields, without validating it."""
         r = self.r
-        made: Document = {"do": do}
         if do in ("subscribe", "unsubscribe", "publish"):
             if do not in self.spec.services and r.random() < 0.99:
                 return self._draft("corrupt")
-            made["node"] = self.node()
-            if self.spec.by_content and r.random() < 0.5:
-                return made | {"content": r.choice(FILTERS if do != "publish" else EVENTS)}
-            return made | {"channel": r.choice("aab")}
-        if do == "attach":
-            return made | {"node": self.node(), "to": self.node()}
-        if do in ("fail-node", "restore-node", "remove-node"):
-            return made | {"node": self.node()}
-        if do in ("fail-link", "restore-link"):
-            return made | {"link": self.link(), "oneway": r.random() < 0.4}
-        if do == "partition":
-            ids = [*self.network.ids, *self.joined]
-            share = {"share": r.uniform(0.1, 1.0)}
-            return made | {"nodes": r.choice([r.sample(ids, r.randint(1, len(ids))), share])}
-        if do == "set-loss":
-            loss = r.choice([0.0, 0.05, r.random(), 1.0])
-            way = {"link": self.link(), "oneway": r.random() < 0.4}
-            return made | {"loss": loss} | (way if r.random() < 0.5 else {})
-        if do in ("add-link", "remove-link"):
-            return made | {"link": self.link() if do == "remove-link" else [self.node(), self.node()]}
-        if do in ("move-node", "add-node"):
-            x, y = r.uniform(0, 300), r.uniform(0, 300)
-            if do == "move-node":
-                return made | {"node": self.node(), "x": x, "y": y}
-            links = [] if self.network.range_m else list({self.node() for _ in range(r.randint(0, 3))})
-            return made | {"id": f"new{len(self.joined)}", "x": x, "y": y, "links": sorted(links)}
-        if do == "corrupt":
-            return made | self._corruption()
-        if do == "corrupt-messages":
-            return made | {"share": r.choice([0.3, 1.0])}
-        if do == "inject":
-            return made | self._injection()
-        return made
+            return {"do": do} | self._request(do)
+        drawers = {
+            "attach": lambda: {"node": self.node(), "to": self.node()},
+            **dict.fromkeys(("fail-node", "restore-node", "remove-node"), lambda: {"node": self.node()}),
+            **dict.fromkeys(("fail-link", "restore-link"), self._direction),
+            "partition": self._partition,
+            "set-loss": self._loss,
+            "add-link": lambda: {"link": [self.node(), self.node()]},
+            "remove-link": lambda: {"link": self.link()},
+            "move-node": self._move,
+            "add-node": self._new_node,
+            "corrupt": self._corruption,
+            "corrupt-messages": lambda: {"share": r.choice([0.3, 1.0])},
+            "inject": self._injection,
+        }
+        return {"do": do} | drawers.get(do, dict)()
+
+    def _request(self, do: str) -> Document:
+        r, node = self.r, self.node()
+        if self.spec.by_content and r.random() < 0.5:
+            return {"node": node, "content": r.choice(FILTERS if do != "publish" else EVENTS)}
+        return {"node": node, "channel": r.choice("aab")}
+
+    def _direction(self) -> Document:
+        return {"link": self.link(), "oneway": self.r.random() < 0.4}
+
+    def _partition(self) -> Document:
+        r, ids = self.r, [*self.network.ids, *self.joined]
+        share = {"share": r.uniform(0.1, 1.0)}
+        return {"nodes": r.choice([r.sample(ids, r.randint(1, len(ids))), share])}
+
+    def _loss(self) -> Document:
+        r = self.r
+        loss, direction = r.choice([0.0, 0.05, r.random(), 1.0]), self._direction()
+        return {"loss": loss} | (direction if r.random() < 0.5 else {})
+
+    def _move(self) -> Document:
+        x, y = self.r.uniform(0, 300), self.r.uniform(0, 300)
+        return {"node": self.node(), "x": x, "y": y}
+
+    def _new_node(self) -> Document:
+        r = self.r
+        x, y = r.uniform(0, 300), r.uniform(0, 300)
+        links = [] if self.network.range_m else {self.node() for _ in range(r.randint(0, 3))}
+        return {"id": f"new{len(self.joined)}", "x": x, "y": y, "links": sorted(links)}
 
     def _corruption(self) -> Document:
         """Return random fields for a `corrupt` command."""
@@ -382,17 +398,22 @@ def has_medium(number: int) -> bool:
     return radio_of(number) not in ("ideal", "measured")
 
 
+def with_any_mac(r: Random, number: int, radio: Document) -> Document:
+    """Return the radio with the MAC of case `number`."""
+    if abs(number) >= FIRST_ASLEEP:
+        return asleep(r, radio)
+    if radio["kind"] == "log-distance" and (own := Random(f"mac {number}")).random() < 0.5:
+        return under_the_standard(own, radio)
+    return radio
+
+
 def case(number: int) -> tuple[Document, float, Document]:
     """Return the scenario of case `number`, a time during its run, and a live command to issue at that time."""
     r, spec = Random(number), protocol(name_of(number))
     seed, drawn, network = any_network(r, radio_of(number))
     calm = r.random() < 0.4  # few faults and much time, so that publications find their way
     duration = r.choice([25.0, 40.0] if calm else [2.0, 5.0, 12.0, 30.0]) * (0.5 if network.n > 25 else 1.0)
-    radio = any_radio(r, radio_of(number), network, calm)
-    if abs(number) >= FIRST_ASLEEP:
-        radio = asleep(r, radio)
-    elif radio["kind"] == "log-distance" and (own := Random(f"mac {number}")).random() < 0.5:
-        radio = under_the_standard(own, radio)
+    radio = with_any_mac(r, number, any_radio(r, radio_of(number), network, calm))
     network = TypeAdapter(AnyRadio).validate_python(radio).linked(network, seed)
     clients = {"count": r.randint(1, 6)} if network.home is None and r.random() < 0.15 else None
     if "c0" in network.ids:  # `with_qualities` has made routers of clients

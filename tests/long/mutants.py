@@ -105,23 +105,31 @@ def rules_of(name):
     return found
 
 
-def changes(node):
-    """Yield the replacements that the usual mutation operators give for a node of the syntax tree."""
+def but(node, **fields):
+    """Return a copy of the syntax node with these fields replaced."""
+    return type(node)(**dict(ast.iter_fields(node)) | fields)
 
-    def but(**fields):
-        """Return a copy of the syntax node with these fields replaced."""
-        return type(node)(**dict(ast.iter_fields(node)) | fields)
 
+def _other_operators(node):
+    """Yield the node with each of its operators replaced, and with each operand of `and` and `or` left out."""
     if isinstance(node, ast.BinOp | ast.BoolOp | ast.AugAssign):
-        yield from (but(op=op()) for op in OPERATORS.get(type(node.op), ()))
+        yield from (but(node, op=op()) for op in OPERATORS.get(type(node.op), ()))
     match node:
         case ast.Compare(ops=ops):
             for k, old in enumerate(ops):
-                yield from (but(ops=[*ops[:k], op(), *ops[k + 1 :]]) for op in OPERATORS.get(type(old), ()))
+                yield from (
+                    but(node, ops=[*ops[:k], op(), *ops[k + 1 :]]) for op in OPERATORS.get(type(old), ())
+                )
         case ast.BoolOp(values=values):
             for k in range(len(values)):
                 rest = values[:k] + values[k + 1 :]
-                yield but(values=rest) if len(rest) > 1 else rest[0]
+                yield but(node, values=rest) if len(rest) > 1 else rest[0]
+
+
+def changes(node):
+    """Yield the replacements that the usual mutation operators give for a node of the syntax tree."""
+    yield from _other_operators(node)
+    match node:
         case ast.UnaryOp(op=ast.Not() | ast.Invert(), operand=operand):
             yield operand
         case ast.Constant(value=bool(value)):
@@ -130,9 +138,9 @@ def changes(node):
             yield ast.Constant(value + 1)
             yield from [ast.Constant(value - 1)] if value == 1 else []
         case ast.Name(id="min" | "max"):
-            yield but(id="min" if node.id == "max" else "max")
+            yield but(node, id="min" if node.id == "max" else "max")
         case ast.If() | ast.IfExp():
-            yield from (but(test=ast.Constant(value)) for value in (True, False))
+            yield from (but(node, test=ast.Constant(value)) for value in (True, False))
         case (
             ast.Expr(value=ast.Call())
             | ast.AugAssign()

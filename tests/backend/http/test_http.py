@@ -414,6 +414,9 @@ def test_get_responses_conform_to_their_openapi_schemas(server: Serving) -> None
     assert tried >= 12
 
 
+SCALARS = {"string": str, "integer": int, "number": int | float, "boolean": bool}
+
+
 def _conforms(value: Any, schema: dict[str, Any], spec: dict[str, Any], where: str) -> None:
     """Assert that a value fits an OpenAPI schema: its types, its required fields, and no unknown fields."""
     if "$ref" in schema:
@@ -435,11 +438,5 @@ def _conforms(value: Any, schema: dict[str, Any], spec: dict[str, Any], where: s
             assert isinstance(value, list), where
             for each in value[:5]:
                 _conforms(each, schema["items"], spec, where)
-        case "string":
-            assert isinstance(value, str), where
-        case "integer":
-            assert isinstance(value, int), where
-        case "number":
-            assert isinstance(value, int | float), where
-        case "boolean":
-            assert isinstance(value, bool), where
+        case kind if kind in SCALARS:
+            assert isinstance(value, SCALARS[kind]), where

@@ -127,8 +127,8 @@ def check_event(run: Run, publication, v: int, event, sentence: str) -> None:
         )
 
 
-def is_delivered(original: Run, publication, v: int, corrections) -> bool:
-    """Simulate the scenario from its start, event by event after the publication, and make the corrections by hand."""
+def _without_commands(original: Run, corrections):
+    """Return the scenario with the commands left out or moved that the corrections name, and further indices to skip."""
     scenario, skipped = as_document(original.scenario), set()
     for c in (c for c in corrections if isinstance(c, LeftOut)):
         if c.index < 0:
@@ -144,6 +144,28 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
                 )
                 if is_own and c.earlier_t <= event.t <= c.command.t:
                     skipped.add(k)
+    return scenario, skipped
+
+
+def _save_copies(run: Run, number: int, copies: dict, links: set) -> None:
+    """Note the new `copies` of a publication by sequence number, and deliver those that were lost on these links."""
+    sim = run.simulation.sim
+    for record in run.drain():
+        if record[0] == SEND and number in publications_in(record[7]):
+            copies[record[2]] = record[7]
+        elif record[0] == DROP and record[2] in copies and (record[4], record[3]) in links:
+            sender, to = record[4], record[3]
+            if REASONS[record[6]] != "filtered":
+                sim.alive[to], sim.crash_seq[to] = True, 0
+                sim.update_receivers_around(to)
+                # The copy keeps its place among the events of this instant, which decides later random numbers.
+                slot = sim.peers[to].index(sender) if sender in sim.peers[to] else -1
+                sim.event_queue.push((sim.now, record[2], to, slot, record[5], copies[record[2]]))
+
+
+def is_delivered(original: Run, publication, v: int, corrections) -> bool:
+    """Simulate the scenario from its start, event by event after the publication, and make the corrections by hand."""
+    scenario, skipped = _without_commands(original, corrections)
     run = Run(load_scenario(scenario), trace="publications", drawn=False, judged=False)
     sim, copies = run.simulation.sim, {}
     links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
@@ -174,17 +196,7 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
             run.step_event()
         else:
             run.advance(next_t)
-        for record in run.drain():
-            if record[0] == SEND and publication.number in publications_in(record[7]):
-                copies[record[2]] = record[7]
-            elif record[0] == DROP and record[2] in copies and (record[4], record[3]) in links:
-                sender, to = record[4], record[3]
-                if REASONS[record[6]] != "filtered":
-                    sim.alive[to], sim.crash_seq[to] = True, 0
-                    sim.update_receivers_around(to)
-                    # The copy keeps its place among the events of this instant, which decides later random numbers.
-                    slot = sim.peers[to].index(sender) if sender in sim.peers[to] else -1
-                    sim.event_queue.push((sim.now, record[2], to, slot, record[5], copies[record[2]]))
+        _save_copies(run, publication.number, copies, links)
         if v in run.publications[publication.number - 1].delivered:
             return True
     return False
