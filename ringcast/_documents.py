@@ -3,7 +3,9 @@
 import os
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
+from typing import Any, NamedTuple, Protocol
+
+lazy import networkx as nx
 
 from backend import examples
 from engine.core.errors import ScenarioError
@@ -22,11 +24,7 @@ from ringcast._messages import warn
 from ringcast._plain import Converter, is_list
 from ringcast.inputs.files import read_file
 from ringcast.inputs.links import is_link, read_link
-
-if TYPE_CHECKING:
-    import networkx as nx
-
-    from engine.sweeps import Sweep
+lazy from engine.sweeps import Sweep, checks, load_sweep  # a single run does not need the sweeps
 
 
 class Frame(Protocol):
@@ -36,7 +34,7 @@ class Frame(Protocol):
         """Iterate over the rows."""
 
 
-Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any] | Frame"
+type Source = Mapping[str, Any] | str | os.PathLike[str] | nx.Graph | Frame  # type: ignore[type-arg]
 
 
 class Request(NamedTuple):
@@ -66,8 +64,6 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
-    from engine.sweeps import checks, load_sweep  # a single run does not need the sweeps
-
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")

@@ -21,6 +21,8 @@ from engine.networks.formats.titles import columns_of, is_delivery_ratio, is_id,
 from engine.networks.formats.unit_names import SECONDS, unit_in
 from ringcast._labels import Labels, builtin, text_of
 from ringcast.inputs.inputs import Input, Loaded
+lazy from engine.networks.formats.tables.matrix import MATRICES, mark_in
+lazy from engine.networks.formats.tables.positions import NO_IDS
 
 LISTS = {
     re.compile(r"topology\.links"): ("source", "target"),
@@ -86,8 +88,6 @@ def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
 
     An adjacency matrix is written with its row labels. In any other table, an index with a meaning becomes columns.
     """
-    from engine.networks.formats.tables.matrix import mark_in
-
     if frame.empty:
         raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
     options = dict(options)
@@ -155,9 +155,6 @@ def with_ids_of_index(frame: Any, loaded: Loaded, given: Input) -> Loaded:
 
     The names of the columns do not matter. Raises: ScenarioError if it is ambiguous whether the index holds the ids.
     """
-    from engine.networks.formats.tables.matrix import MATRICES
-    from engine.networks.formats.tables.positions import NO_IDS
-
     topology, index = loaded.topology, frame.index.to_flat_index()
     # An index with duplicates, or with times (the dtype kinds "m" and "M"), cannot hold node ids.
     if not isinstance(topology, Explicit) or not index.is_unique or index.dtype.kind in "mM":
@@ -254,8 +251,6 @@ def _as_matrix(frame: Any, chosen: str | None) -> Any:
     A matrix has the same labels on both axes, as in `networkx.to_pandas_adjacency`. With default labels, a short list of
     links may be square too, so the cells decide. `chosen` is the format that the user gave.
     """
-    from engine.networks.formats.tables.matrix import MATRICES
-
     if len(frame) != len(frame.columns) or sorted(row_labels := _texts(frame.index)) != sorted(
         _texts(frame.columns)
     ):
@@ -275,8 +270,6 @@ def check_labels(frame: Any, loaded: Loaded, given: Input) -> None:
 
     That can happen to an adjacency list with its nodes in the index, and to a matrix whose axes have different labels.
     """
-    from engine.networks.formats.tables.matrix import MATRICES
-
     is_explicit = "columns" in given.options or given.options.get("format") == "edgelist"
     if (
         loaded.format in ("edgelist", "adjlist")

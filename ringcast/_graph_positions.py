@@ -2,7 +2,9 @@
 
 import math
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import networkx as nx
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.geography import (
@@ -20,9 +22,6 @@ from engine.networks.formats.geography import (
 from engine.networks.formats.own_files import OWN_UNIT
 from engine.networks.geo_origin import WITHOUT_FIX, GeoOrigin, Place, ProjectedOrigin, without_fix
 from ringcast._labels import builtin
-
-if TYPE_CHECKING:
-    import networkx as nx
 
 Position = dict[str, float]
 

@@ -6,7 +6,9 @@ Pictures draw the y axis of `pos` downwards, so they mirror a plot of Matplotlib
 import sys
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import networkx as nx
 
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
@@ -23,9 +25,6 @@ from engine.run import views
 from engine.run.simulation.simulation import Simulation
 from ringcast._graph_positions import positions_of
 from ringcast._labels import Labels, builtin, text_of
-
-if TYPE_CHECKING:
-    import networkx as nx
 
 RELABEL = "networkx.convert_node_labels_to_integers(graph)"
 
@@ -129,8 +128,6 @@ def of_run(
     simulation: Simulation, nodes: Sequence[Hashable], coordinates: Iterable[Sequence[float]], kind: str
 ) -> nx.Graph[Hashable]:
     """Return the links, tree or ring of a run as a graph of all nodes, with `pos` and `alive`. Raises: ScenarioError"""
-    import networkx as nx
-
     spec = simulation.spec
     kinds = ["links", *(name for name in ("tree", "ring") if name in spec.overlays)]
     if kind not in kinds:

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import COLUMNS
 from ringcast.inputs.input_options import OPTIONS
+lazy from engine.scenario.read_file import all_formats  # a run without files needs no reader
 
 _OWN_PACKAGES = ("backend", "ringcast")
 _KEYWORDS = {option.flag: name for name, option in OPTIONS.items()} | {
@@ -38,8 +39,6 @@ def _as_keyword(found: re.Match[str]) -> str:
 
     If the word is not recognised as a value of the flag, it may be part of the sentence, so it stays as it is.
     """
-    from engine.scenario.read_file import all_formats  # a run without files needs no reader
-
     name, word = _KEYWORDS[found[1]], found[2] or ""
     match name:
         case "format" if word == "list":

@@ -30,6 +30,8 @@ from ringcast._node_state import declared_states
 from ringcast._recording import Recording, interval_starts
 from ringcast.headless.switching import EVENTS_PER_SLICE, play_to_end
 from ringcast.headless.unwatched import needs_layout, start_run
+lazy from backend.http.share_links import make_link  # its models take a while to load
+lazy from ringcast import _series  # it loads the sweeps
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
 ENGINES = ("auto", "compiled", "interpreted")
@@ -121,8 +123,6 @@ class Played:
 
     def over_time(self, interval_s: float | None, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
-        from ringcast import _series  # it loads the sweeps
-
         interval_s = self._interval_s if interval_s is None else interval_s
         with by_memory(self._memory), quiet():
             return _series.over_time(self.run, self.books, self._recording, interval_s, metrics)
@@ -139,8 +139,6 @@ class Played:
 
     def fragment(self) -> str:
         """The part of the share link after `#`."""
-        from backend.http.share_links import make_link  # its models take a while to load
-
         return make_link(self.run).fragment
 
     def link(self) -> str:

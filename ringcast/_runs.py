@@ -1,10 +1,11 @@
 """Defines `ringcast.run`, which simulates one scenario, and its result `Run`."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
+
+lazy import networkx as nx
+lazy import pandas as pd
 
 from backend import examples as built_in
 from engine.run.measure.warning_list import all_warnings
@@ -14,12 +15,7 @@ from ringcast import _graphs, _notebook_picture
 from ringcast._documents import Source, read_scenario
 from ringcast._messages import warn
 from ringcast._played import DELIVERY_COLUMNS, Played
-
-if TYPE_CHECKING:
-    import networkx as nx
-    import pandas as pd
-
-    from ringcast._live_page import LivePage
+lazy from ringcast._live_page import LivePage, show
 
 
 def run(
@@ -81,23 +77,17 @@ class Run:
 
         Unknown hops are NaN.
         """
-        import pandas as pd
-
         frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))
         return frame.astype(DELIVERY_COLUMNS | ({"hops": "float64"} if frame["hops"].hasnans else {}))
 
     @cached_property
     def delays_s(self) -> pd.Series:
         """The delays that the metrics cover: of the publications after the warm-up, to their subscribers at that time."""
-        import pandas as pd
-
         return pd.Series(delays_s(self._played.books.measured), dtype="float64", name="delay_s")
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:
         """Bytes, air time, energy and battery life after the warm-up: a row for each node, by its label."""
-        import pandas as pd
-
         nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
         table = pd.DataFrame(self._played.radio_use(), index=nodes)
         may_be_missing = ("air_time_share", "battery_days", "radio_on_share", "channel_utilisation")
@@ -127,15 +117,14 @@ class Run:
         the run unless it has recorded this interval, and `memory` always does.
         Raises: ScenarioError
         """
-        import pandas as pd
-
         return (
             pd.DataFrame(self._played.over_time(interval_s, metrics))
             .apply(pd.to_numeric)
             .set_index("start_s")
         )
 
-    def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
+    # Only the stubs make `nx.Graph` generic, and users read this signature at run time.
+    def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph:  # type: ignore[type-arg]
         """The working links, or the tree or ring that the nodes have built, at the end of the run.
 
         Raises: ScenarioError if the protocol builds no such structure.
@@ -148,8 +137,6 @@ class Run:
 
         wait: whether to serve until Ctrl-C. By default only a script waits, since the server ends with it.
         """
-        from ringcast._live_page import show
-
         return show(self._played.fragment(), wait)
 
     def __repr__(self) -> str:

@@ -4,16 +4,17 @@ The process and the Spark session are the caller's. So nothing here changes the 
 or tags the jobs of the caller's thread.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import shutil
 import tempfile
 import warnings
 from contextlib import suppress
-from typing import TYPE_CHECKING
 from uuid import uuid4
+
+lazy from pyspark import SparkContext
+lazy from pyspark.errors import PySparkRuntimeError
+lazy from pyspark.sql import DataFrame, SparkSession
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
@@ -34,9 +35,6 @@ from spark_batch.spark.masters import is_local
 from spark_batch.spark.session import Session, borrow, check_version
 from spark_batch.spark.user_session import start_for_user
 from spark_batch.store.folders import claimed, open_folder
-
-if TYPE_CHECKING:
-    from pyspark.sql import DataFrame, SparkSession
 
 _started: list[Session] = []
 """The sessions that were started here. Their workers have this installation."""
@@ -117,10 +115,6 @@ def session_or_default(spark: SparkSession | None) -> Session:
     The active session is looked for first, because asking Spark for a new session would change its settings.
     """
     check_version()
-    from pyspark import SparkContext
-    from pyspark.errors import PySparkRuntimeError
-    from pyspark.sql import SparkSession
-
     if spark is None:
         with suppress(PySparkRuntimeError):
             spark = SparkSession.active()

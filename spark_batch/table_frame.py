@@ -3,14 +3,14 @@
 Nothing is stored, and no row passes through the driver. As in `data_frame`, the process and the session are the caller's.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterable, Sequence
 from numbers import Integral
-from typing import TYPE_CHECKING
 from uuid import uuid4
+
+lazy from pyspark.sql import DataFrame, SparkSession
+lazy from pyspark.sql.pandas.types import from_arrow_schema
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
@@ -21,9 +21,6 @@ from spark_batch.executor.run_order import in_run_order
 from spark_batch.executor.table_rows import arrow_schema
 from spark_batch.spark.session import WAITING, Session, spark_name
 from spark_batch.spark.worker_check import check_workers
-
-if TYPE_CHECKING:
-    from pyspark.sql import DataFrame, SparkSession
 
 LONGEST_CELL = 200
 """Every row repeats the values of the axes, so a longer value needs a label."""
@@ -40,8 +37,6 @@ def lazy_table(
     partitions: int | None = None,
 ) -> DataFrame:
     """Return the table with this name for these runs of the sweep, without simulating. Raises: ScenarioError"""
-    from pyspark.sql.pandas.types import from_arrow_schema
-
     _check(sweep)
     _check_partitions(partitions)
     numbers = chosen_runs(sweep, runs)

@@ -43,6 +43,7 @@ from engine.core.medium.meter import default_air_time_s, publication_bytes
 from engine.core.own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.interpreted.numpy_rules import converting_rules
 from engine.run.environment.inputs import is_input
+lazy from engine.plugins.blame import in_any  # the processes of a built-in protocol start faster without it
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1
@@ -543,13 +544,8 @@ class Host:
 
 def _explained(error: Exception, spec: ProtocolSpec) -> str:
     """Describe an exception of a rule; for a plug-in with the file, the line and a remedy, as in the simulator."""
-    if spec.origin is not None:
-        from engine.plugins.blame import (
-            in_any,
-        )  # the processes of a built-in protocol start faster without it
-
-        if mistake := in_any(error, [spec]):
-            return str(mistake)
+    if spec.origin is not None and (mistake := in_any(error, [spec])):
+        return str(mistake)
     return repr(error)
 
 

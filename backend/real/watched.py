@@ -26,6 +26,7 @@ from engine.core.contents import Packed
 from engine.core.declare import Env, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, SEND, Record
+lazy from engine.registry import protocol
 
 PAYLOAD = bytes(20)
 """A dummy payload of the size that the simulator assumes."""
@@ -217,8 +218,6 @@ class Watched(Host):
 def _protocol(briefing: Briefing) -> ProtocolSpec:
     """Load the protocol that the briefing names."""
     if briefing.is_plugin:
-        from engine.registry import protocol
-
         return protocol(briefing.protocol)
     # The registry would take several times as long to import, in each of the processes.
     module = import_module(f"engine.protocols.{briefing.protocol.replace('-', '_')}")

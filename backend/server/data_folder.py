@@ -8,6 +8,8 @@ import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+lazy from filelock import lock_descriptor  # slow to import, and only `serve` needs it
+
 from backend.settings import NODE_KEY, default_data
 from engine.core.errors import ScenarioError
 from engine.documents.private_files import make_private
@@ -30,8 +32,6 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
     Yields a function that writes the server's URL and operator key into the lock file, where `noted` reads them.
     Raises ScenarioError if the folder cannot be written or another server uses it.
     """
-    from filelock import lock_descriptor  # slow to import, and only `serve` needs it
-
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         lock = os.open(folder / NAME, os.O_CREAT | os.O_RDWR, 0o600)

@@ -24,6 +24,12 @@ from engine.control_characters import escaped, guarded_output
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 from ringcast.cli.commands import COMMANDS
 from ringcast.cli.help import overview
+lazy from backend.errors import Refusal
+lazy from backend.examples import SWEEPS_FOLDER
+lazy from backend.system.extras import MissingExtra, require
+lazy from engine.plugins.option import add_option
+lazy from engine.registry import plugin_mistake, register
+lazy from ringcast.research.bench import main as bench
 
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
 """The commands that take --plugin. `sweep` does too, but spark_batch parses its arguments."""
@@ -54,22 +60,16 @@ def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
         if name not in commands.choices:
             import_module(f"{__name__}.{command.module}").add_to(commands)
         if name in WITH_PLUGINS:
-            from engine.plugins.option import add_option
-
             add_option(commands.choices[name])
     return top
 
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     """Replace this process by `python -m spark_batch`. Raises MissingExtra if Spark is not available."""
-    from backend.system.extras import MissingExtra, require
-
     if problem := spark_problem():
         raise MissingExtra(f"{argv[0]} {problem}")
     require("spark", argv[0])
     if argv[0] == "sweep":
-        from backend.examples import SWEEPS_FOLDER
-
         argv = ["sweep", f"--examples={SWEEPS_FOLDER}", *argv[1:]]
     sys.stdout.flush()
     os.execv(sys.executable, [sys.executable, "-P", "-m", "spark_batch", *argv])
@@ -120,11 +120,7 @@ def _exit_code(argv: list[str]) -> int:
 def _run(argv: list[str]) -> int:
     """Parse the arguments, load the plug-ins, run the command, and return its exit code."""
     if argv[:1] == ["bench"]:
-        from backend.system.extras import require
-
         require("research", "bench")
-        from ringcast.research.bench import main as bench
-
         return bench(argv[1:])
     if argv[:1] and argv[0] in SPARK_COMMANDS:
         _start_spark_command(argv)
@@ -132,8 +128,6 @@ def _run(argv: list[str]) -> int:
     args = parser([word for word in argv if not word.startswith("-")][:1]).parse_args(argv)
     # A command that sets `loads_plugins` loads the files itself.
     for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
-        from engine.registry import register
-
         with redirect_stdout(sys.stderr):  # what a plug-in prints is no part of the command's result
             register(file)
     run: Callable[[argparse.Namespace], int] = args.run
@@ -154,9 +148,6 @@ def _as_mistake(error: Exception) -> str | None:
         return None if isinstance(error, PluginError) else str(error)
     if isinstance(error, OutsideSubset):  # in a command that needs the compiled engine
         return str(error)
-    from backend.errors import Refusal
-    from backend.system.extras import MissingExtra
-
     if isinstance(error, Refusal):
         e = error.error
         return f"{e.path}: {e.message} (found {e.value}); allowed: {e.allowed}"
@@ -178,8 +169,6 @@ def _user_mistake(message: str) -> int:
 
 def _bug(error: Exception) -> int:
     """Report an unexpected exception, and return the exit code: 2 if a plug-in caused it, and otherwise 1."""
-    from engine.registry import plugin_mistake
-
     if os.environ.get("RINGCAST_TRACEBACK"):
         raise error
     if mistake := plugin_mistake(error):

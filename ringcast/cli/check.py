@@ -6,7 +6,7 @@ import sys
 from contextlib import redirect_stdout
 from pathlib import Path
 from textwrap import fill
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from backend.settings import PAGE
 from backend.system.outputs import output_file, output_folder
@@ -17,10 +17,14 @@ from engine.core.promises import Promise
 from engine.documents.limits import MAX_DOCUMENT
 from ringcast.cli.commands import add_command
 from ringcast.inputs.files import open_output, read_file, write_new
-
-if TYPE_CHECKING:
-    from engine.check.report import CheckProgress, CheckReport, SearchResult
-    from engine.check.task import Task
+lazy from backend import lessons
+lazy from backend.lessons.exercise_file import ExerciseFile
+lazy from backend.settings import Settings
+lazy from engine.check.exhaustive import MOST_NODES
+lazy from engine.check.report import CheckProgress, CheckReport, SearchResult, check, finished
+lazy from engine.check.task import Task
+lazy from ringcast.cli.checking_process import check_apart, chosen
+lazy from ringcast.headless.check_pool import Pool
 
 TIMEOUT_S = 300
 EXHAUSTIVE_TIMEOUT_S = 3600
@@ -104,8 +108,6 @@ def add_to(commands: Any) -> None:
 
 def _nodes(text: str) -> int:
     """Parse the value of --nodes; raise ArgumentTypeError if it is out of range."""
-    from engine.check.exhaustive import MOST_NODES
-
     if text not in map(str, range(2, MOST_NODES + 1)):
         raise argparse.ArgumentTypeError(f"{text!r}; use a whole number from 2 to {MOST_NODES}")
     return int(text)
@@ -124,8 +126,6 @@ def _parameter(text: str) -> tuple[str, Any]:
 
 def _task(args: argparse.Namespace) -> Task:
     """Return the checker's task from the options or from the named exercise. Raises ScenarioError, Refusal."""
-    from engine.check.task import Task
-
     if args.exercise is None:
         task = Task(tuple(map(Promise, args.promise or ())), params=dict(args.param or ()))
     elif args.promise or args.param:
@@ -134,10 +134,6 @@ def _task(args: argparse.Namespace) -> Task:
             flag, args.exercise, f"{flag} or --exercise", "the exercise sets this option itself"
         )
     else:
-        from backend import lessons
-        from backend.lessons.exercise_file import ExerciseFile
-        from backend.settings import Settings
-
         if args.exercise.endswith(".md"):
             file = ExerciseFile(Path(args.exercise).name, read_file(args.exercise, MAX_DOCUMENT))
         else:
@@ -150,11 +146,6 @@ def _task(args: argparse.Namespace) -> Task:
 
 def _check(args: argparse.Namespace) -> int:
     """Run `ringcast check`. Return 0 if the protocol passes, 1 for a failure or a timeout, and 2 for an error."""
-    # No other command needs to load these.
-    from engine.check.report import check, finished
-    from ringcast.cli.checking_process import check_apart, chosen
-    from ringcast.headless.check_pool import Pool
-
     if args.protocol is None and not args.plugin:
         raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
     if args.nodes and not args.exhaustive:  # implying it would silently drop the random cases

@@ -21,6 +21,8 @@ from engine.core.declare import ProtocolSpec
 from engine.registry import protocol, protocols
 from ringcast.cli.commands import add_command
 from ringcast.headless.child import ringcast_process
+lazy from engine.run.run import Run  # only the process that compiles needs the engine
+lazy from engine.scenario.scenario import load_scenario
 
 IS_CHILD = "_RINGCAST_COMPILE_ONE"
 """The environment variable that tells the command to end after the first protocol that it has to compile."""
@@ -83,10 +85,6 @@ def _in_children(names: list[str], plugins: Sequence[Path], *, idle: bool) -> in
 
 def _had_to_compile(spec: ProtocolSpec) -> bool:
     """Set up a two-node run on the compiled engine, and return whether the cache lacked the protocol's code."""
-    # Only the process that compiles needs these modules.
-    from engine.run.run import Run
-    from engine.scenario.scenario import load_scenario
-
     compiled: list[str] = []
     network = {"kind": "gnp", "n": 2, "mean_degree": 1}
     document = {"version": 1, "topology": network, "protocol": {"name": spec.name}, "duration_s": 1.0}

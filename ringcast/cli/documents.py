@@ -13,6 +13,14 @@ from engine.documents.limits import MAX_DOCUMENT
 from ringcast.cli.commands import add_command
 from ringcast.inputs.files import read_file
 from ringcast.inputs.input_options import add_options, by_file, lists_formats
+lazy from backend.catalogue import file_formats, networks
+lazy from backend.http import json_schemas, share_links
+lazy from engine.networks.explicit import Explicit, to_explicit
+lazy from engine.networks.formats.exports import export_notes
+lazy from engine.networks.formats.registry import write_network
+lazy from engine.registry import describe, protocols
+lazy from ringcast.inputs.inputs import Input, load_network
+lazy from ringcast.inputs.links import unescaped
 
 
 def add_to(commands: Any) -> None:
@@ -55,12 +63,6 @@ def _dump(document: Any) -> None:
 
 def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
-    from backend.catalogue import networks
-    from engine.networks.explicit import Explicit, to_explicit
-    from engine.networks.formats.exports import export_notes
-    from engine.networks.formats.registry import write_network
-    from ringcast.inputs.inputs import Input, load_network
-
     if args.to == "list" or lists_formats(args.options):
         list_formats()
         return 0
@@ -106,8 +108,6 @@ def print_reading(name: str, read_as: str) -> None:
 
 def list_formats() -> None:
     """Print the name of each format, whether it can be written, and its title."""
-    from backend.catalogue import file_formats
-
     formats = file_formats.listed()
     width = max(len(form.name) for form in formats)
     for form in formats:
@@ -116,9 +116,6 @@ def list_formats() -> None:
 
 def _unlink(args: argparse.Namespace) -> int:
     """Run `ringcast unlink`: print the scenario in a share link."""
-    from backend.http import share_links
-    from ringcast.inputs.links import unescaped
-
     text = text_of(read_file("-", MAX_DOCUMENT), "standard input") if args.fragment == "-" else args.fragment
     link = share_links.unlink(unescaped(text.strip()))
     _dump(link.scenario)
@@ -129,8 +126,6 @@ def _unlink(args: argparse.Namespace) -> int:
 
 def _protocols(args: argparse.Namespace) -> int:
     """Run `ringcast protocols`: print each protocol with its parameters."""
-    from engine.registry import describe, protocols
-
     descriptions = [describe(spec) for spec in protocols().values()]
     if args.json:
         _dump(descriptions)
@@ -152,7 +147,5 @@ def _protocols(args: argparse.Namespace) -> int:
 
 def _schema(args: argparse.Namespace) -> int:
     """Run `ringcast schema`: print the JSON schema of a kind of document."""
-    from backend.http import json_schemas
-
     _dump(json_schemas.schema(args.name))
     return 0

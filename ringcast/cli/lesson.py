@@ -4,15 +4,18 @@ import argparse
 import sys
 import textwrap
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from engine.documents.limits import MAX_DOCUMENT
 from ringcast.cli.commands import add_command
 from ringcast.inputs.files import read_file
-
-if TYPE_CHECKING:
-    from backend.lessons.answers import Lesson
-    from backend.lessons.exercise_file import ExerciseFile
+lazy from backend.lessons.answers import Lesson
+lazy from backend.lessons.exercise_file import ExerciseFile, read_lesson
+lazy from backend.lessons.measures import vocabulary
+lazy from backend.lessons.play import Player
+lazy from engine import registry
+lazy from engine.check.report import check, finished
+lazy from engine.plugins import load
 
 
 def add_to(commands: Any) -> None:
@@ -25,11 +28,6 @@ def add_to(commands: Any) -> None:
 
 def _check(args: argparse.Namespace) -> int:
     """Check and print each lesson or exercise. Without files, list the measures that lessons can use."""
-    # Loading these takes a while.
-    from backend.lessons.exercise_file import ExerciseFile, read_lesson
-    from backend.lessons.measures import vocabulary
-    from backend.lessons.play import Player
-
     for measure, meaning in vocabulary().items() if not args.files else ():
         print(f"{measure:<16}{meaning}")
     for name in args.files:
@@ -51,10 +49,6 @@ def _check(args: argparse.Namespace) -> int:
 
 def _check_exercise(file: ExerciseFile) -> None:
     """Print an exercise, and check that its starting code fails and its solution passes. Raises ScenarioError."""
-    from engine import registry
-    from engine.check.report import check, finished
-    from engine.plugins import load
-
     if "solution" not in file.code:
         raise file.error(1, "no solution", "`## Solution` with a block ```python", "")
     if file.warning:

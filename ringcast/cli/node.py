@@ -18,6 +18,7 @@ from backend.real.keys import write_key
 from backend.real.node import LINGER_S, Node
 from backend.real.udp import PORT, loopback_address
 from ringcast.cli.commands import add_command
+lazy from backend.real.mqtt.bridge import Bridge  # other commands start faster without paho
 
 T = TypeVar("T")
 MQTT_PORT = 1883
@@ -223,8 +224,6 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
     async with node:
         bridge = None
         if broker is not None:
-            from backend.real.mqtt.bridge import Bridge  # other commands start faster without paho
-
             bridge = Bridge(node, *broker)
         # Without --subscribe, a bridge to a broker subscribes to all topics ("#").
         for topic_filter in args.subscribe or ["#"] * (broker is not None):

@@ -5,6 +5,8 @@ import json
 from contextlib import closing
 from typing import Any
 from urllib.parse import quote, urlsplit
+lazy import ssl  # slow to import, and no other command needs them
+lazy from http.client import HTTPConnection, HTTPException, HTTPSConnection
 
 from backend.server.data_folder import CERTIFICATE, noted
 from backend.settings import Settings
@@ -48,9 +50,6 @@ def _ask(method: str, id: str = "", query: str = "") -> Any:
 
     `id` names one session or sweep. The server's URL and the operator's key come from the lock file in that folder.
     """
-    import ssl  # slow to import, and no other command needs them
-    from http.client import HTTPConnection, HTTPException, HTTPSConnection
-
     folder = Settings.from_env().data
     address, key = noted(folder)
     no_server = ScenarioError(

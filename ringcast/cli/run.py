@@ -47,6 +47,8 @@ from ringcast.inputs.files import open_output, read_file
 from ringcast.inputs.input_options import FileFlag, Given, add_options, by_file, lists_formats
 from ringcast.inputs.inputs import Input, load_movements, load_network, without_offer
 from ringcast.inputs.links import is_link, read_link
+lazy from backend.http import share_links  # its models take a while to load
+lazy from engine.check.verdict import MOST_NODES, verdict
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
@@ -239,8 +241,6 @@ def _verdict(run: Run) -> list[str]:
     """
     if (expect := expectation_of(run.scenario)) is None:
         return []  # without loading the checker
-    from engine.check.verdict import MOST_NODES, verdict
-
     if run.now < expect.by_s:
         return [f"expectation not tested: it is due at {expect.by_s:g} s, after the end of the run"]
     if len(run.network.ids) > MOST_NODES:
@@ -256,8 +256,6 @@ def _verdict(run: Run) -> list[str]:
 
 def _link(args: argparse.Namespace) -> int:
     """Run `ringcast link`: simulate a scenario, and print the fragment of its share link."""
-    from backend.http import share_links  # its models take a while to load
-
     scenario, reported_s = read_scenario(args.file)
     until_s = args.until or reported_s
     run = start_run(scenario, "none", "auto", "--engine", until_s)

@@ -7,6 +7,9 @@ from typing import Any
 from backend.http.session_processes import fork_server
 from backend.server.address import add_address
 from ringcast.cli.commands import add_command
+lazy from engine.plugins import found
+lazy from engine.registry import protocols
+lazy from ringcast.cli.serve import serve  # imports the web server, which no other command needs
 
 
 def add_to(commands: Any) -> None:
@@ -43,9 +46,6 @@ def _key_in(path: str) -> str:
 def _serve(args: argparse.Namespace) -> int:
     """Run `ringcast serve`: put the options into the environment, and start the fork server and the web server."""
     if args.plugin:
-        from engine.plugins import found
-        from engine.registry import protocols
-
         found.hand_down(protocols().values())
     if args.sweep_key is not None:
         os.environ["RINGCAST_SWEEP_KEY"] = args.sweep_key
@@ -60,8 +60,6 @@ def _serve(args: argparse.Namespace) -> int:
     try:
         if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
             fork_server.start()
-        from ringcast.cli.serve import serve  # imports the web server, which no other command needs
-
         return serve(args.host, args.port, args.https)
     finally:
         os.umask(earlier_mask)

@@ -26,6 +26,12 @@ from ringcast.cli.run import read_scenario
 from ringcast.headless.switching import EVENTS_PER_SLICE
 from ringcast.headless.unwatched import needs_layout, start_run
 from ringcast.inputs.files import open_output
+lazy from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
+lazy from backend.live.running.testbed_session import RealSession
+lazy from backend.real import testbed
+lazy from backend.real.testbed import real_run
+lazy from backend.server.server import listening, make_server
+lazy from backend.settings import Settings
 
 LATE_S = 0.5
 """From this lag on, the user is told that the times are not reliable."""
@@ -58,8 +64,6 @@ def add_to(commands: Any) -> None:
 
 def _testbed(args: argparse.Namespace) -> int:
     """Run the scenario on real processes, write the report, and print a comparison with the simulator."""
-    from backend.real import testbed
-
     scenario, _ = settled(read_scenario(args.file)[0])
     testbed.check(scenario)
     survive_closed_pipes()
@@ -105,8 +109,6 @@ def _simulate(scenario: Scenario, end: float) -> Run:
 
 def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Run, Run]:
     """Simulate the scenario, then run it on real processes until `end` or Ctrl-C. Return (real run, simulated run)."""
-    from backend.real.testbed import real_run
-
     with real_run(scenario, drawn=needs_layout(scenario)) as run:
         simulated = _simulate(run.scenario, end)  # finds errors in the scenario before the real run
         interruption.postpone()
@@ -123,12 +125,6 @@ def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Ru
 
 def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
     """Show the real processes in the web UI until the server is stopped, and return their run."""
-    from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
-    from backend.live.running.testbed_session import RealSession
-    from backend.real.testbed import real_run
-    from backend.server.server import listening, make_server
-    from backend.settings import Settings
-
     with (
         listening(args.host, args.port) as sock,
         TemporaryDirectory() as data_folder,

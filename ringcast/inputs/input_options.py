@@ -8,6 +8,7 @@ from backend.system.terminal import index, metres
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import COLUMNS
+lazy from engine.mobility.formats.registry import FORMATS  # a scenario alone needs no reader
 
 
 class Option(NamedTuple):
@@ -152,8 +153,6 @@ def _meant(option: Given) -> str:
     and any other option applies to the file that precedes it on the command line.
     """
     if option.name == "format":
-        from engine.mobility.formats.registry import FORMATS  # a scenario alone needs no reader
-
         is_for_movements = option.value.lower() in {form.choice for form in FORMATS}
     elif option.name == "columns":
         is_for_movements = "time" in option.value and "source" not in option.value

@@ -21,6 +21,8 @@ from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
 from ringcast.inputs.files import read_file
 from ringcast.inputs.input_options import OPTIONS
+lazy from engine.mobility.formats.registry import read_movements
+lazy from engine.scenario.read_file import open_file  # and all formats, which only a file needs
 
 MOST_KEPT = 4
 """The number of results that `read_once` remembers. The readers limit the size of each result too."""
@@ -72,8 +74,6 @@ def load_network(given: Input, *, may_reuse: bool = False) -> Loaded:
         or name == "-"
         or (os.path.exists(name) and not (entry and os.path.isdir(name)))
     ):
-        from engine.scenario.read_file import open_file  # and all formats, which only a file needs
-
         data, max_bytes = _content(given, MAX_TRACE)
         timing: dict[str, float] = {key: options.pop(key) for key in ("start_s", "speed") if key in options}
         read = read_once(open_file) if may_reuse else open_file
@@ -99,8 +99,6 @@ def without_offer(notes: tuple[str, ...]) -> tuple[str, ...]:
 
 def load_movements(given: Input, topology: Topology, seed: int, *, may_reuse: bool = False) -> Loaded:
     """Load a movement file for the nodes of this network, in the network's coordinates. Raises ScenarioError."""
-    from engine.mobility.formats.registry import read_movements
-
     network = topology.for_moving_nodes().build(seed, drawn=False)
     data, max_bytes = _content(given, MAX_DOCUMENT)
     read = read_once(read_movements) if may_reuse else read_movements

@@ -19,8 +19,6 @@ Output, on standard output:
     {"is": "trouble", "reason": text}                           no session: the process ends with 1
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

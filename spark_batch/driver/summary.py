@@ -3,18 +3,18 @@
 The driver uploads the rows of MAX_POINTS points at a time, Spark computes their statistics, and the driver writes them.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
 import pyarrow as pa
 import pyarrow.compute as pc
+lazy from pyspark.sql import DataFrame, SparkSession
+lazy from pyspark.sql import functions as f
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
@@ -30,9 +30,6 @@ from spark_batch.driver.upload import is_lost, upload
 from spark_batch.executor.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.spark.session import Session, spark_name
 from spark_batch.spark.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences, quoted
-
-if TYPE_CHECKING:
-    from pyspark.sql import DataFrame, SparkSession
 
 T = TypeVar("T")
 UNCOMPILED_ROWS = 50_000
@@ -73,8 +70,6 @@ def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataF
 
 def _by_point(sweep: Sweep, rows: DataFrame, tasks: int) -> DataFrame:
     """Return the statistics for each point and metric, computed by this many tasks, with the engine version as a column."""
-    from pyspark.sql import functions as f
-
     axes = list(axis_columns(sweep).values())
     table = by_point(rows, list(sweep.metrics), axes, single_partition=tasks == 1, sweep=sweep, tasks=tasks)
     return table.withColumn("engine", f.lit(ENGINE_VERSION))

@@ -1,15 +1,11 @@
 """Uploads rows from a result folder to Spark. Only the driver reads the folder, and it holds one batch at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, islice
-from typing import TYPE_CHECKING
 
 import pyarrow as pa
-
-if TYPE_CHECKING:
-    from pyspark.sql import DataFrame, SparkSession
+lazy from pyspark import StorageLevel
+lazy from pyspark.sql import DataFrame, SparkSession
 
 BATCH_VALUES = 500_000
 """The size of a batch, as rows times columns."""
@@ -41,8 +37,6 @@ def upload(
     deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`. If they are
     `replicated`, a second executor keeps a copy.
     """
-    from pyspark import StorageLevel
-
     level = StorageLevel.DISK_ONLY_2 if replicated else StorageLevel.DISK_ONLY
 
     def frame(batch: pa.Table) -> DataFrame:

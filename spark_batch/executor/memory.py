@@ -18,6 +18,8 @@ from multiprocessing.process import BaseProcess
 from pathlib import Path
 from typing import Any
 
+lazy import psutil
+
 from engine.compiled.permission import NotCompiled, compiling_is
 
 COMPILER_MB = 1_000.0
@@ -72,8 +74,6 @@ class LimitedProcess:
         self._pipe.close()
 
     def _resident(self) -> int:
-        import psutil
-
         try:
             return int(psutil.Process(self._process.pid).memory_info().rss)
         except psutil.Error:  # it has ended, which the pipe will tell

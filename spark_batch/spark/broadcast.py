@@ -10,6 +10,8 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
+lazy from pyspark import cloudpickle
+
 from engine.sweeps.damage import checksum
 from spark_batch.executor.tasks import Task
 from spark_batch.spark.session import Session
@@ -24,8 +26,6 @@ def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Call
 
     Yield `make_task` itself if it is small, or if a Connect server refuses the upload.
     """
-    from pyspark import cloudpickle
-
     data = cloudpickle.dumps(make_task)  # type: ignore[no-untyped-call]
     with ExitStack() as stack:
         # `fetch` is the function with which a worker gets the data, or None if the data travels with each task.

@@ -4,22 +4,21 @@ Settings in order of precedence: our --conf, the options of `spark-submit`, spar
 The defaults suit the small queries of the command line and the server. A user's program gets `user_session` instead.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from pyspark import SparkConf, SparkContext
+lazy from pyspark.sql import SparkSession
+lazy from pyspark.sql.connect.client.retries import DefaultPolicy
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark.access import protect
 from spark_batch.spark.errors import without_tokens
 from spark_batch.spark.java import java_home, java_options, locale_variables
 from spark_batch.spark.masters import is_local, is_on_this_machine
-
-if TYPE_CHECKING:
-    from pyspark.sql import SparkSession
 
 MAX_TRIES = 3
 """The number of attempts for a task whose worker dies."""
@@ -135,8 +134,6 @@ def create(conf: Any, master: str) -> SparkSession:
 
     Raises: ScenarioError if the settings ask for a Connect server that this Java cannot start.
     """
-    from pyspark.sql import SparkSession
-
     protect(conf, master)
     options = dict(conf.getAll())
     # A remote such as `local[2]` names the master of a new Connect server. PySpark refuses a second name.
@@ -155,8 +152,6 @@ def create(conf: Any, master: str) -> SparkSession:
 
 def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
     """Return Java's SparkConf, including spark-defaults.conf, with `settings` added. Start Java with them if necessary."""
-    from pyspark import SparkConf, SparkContext
-
     pairs = list((settings or {}).items())
     # A SparkConf sees Java's configuration only if it is created after Java has started, hence the second SparkConf.
     SparkContext._ensure_initialized(conf=SparkConf().setAll(pairs))
@@ -165,9 +160,6 @@ def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
 
 def start_connect(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Open a session on a Connect server. Raises: ScenarioError for settings that the server has fixed."""
-    from pyspark.sql import SparkSession
-    from pyspark.sql.connect.client.retries import DefaultPolicy
-
     spark = SparkSession.builder.remote(master).getOrCreate()
     policies = spark.client.get_retry_policies()
     spark.client.set_retry_policies([DefaultPolicy(max_retries=FIRST_REQUEST_RETRIES)])

@@ -4,8 +4,6 @@ A session lasts as long as its process and serves all sweeps, also at the same t
 and pools share the slots fairly.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import re
@@ -16,17 +14,19 @@ import warnings
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
+
+lazy import pyarrow as pa
+lazy import pyspark
+lazy from pyspark import InheritableThread
+lazy from pyspark.sql import SparkSession
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark import launch
 from spark_batch.spark.errors import spark_message, without_tokens
 from spark_batch.spark.masters import MasterWatch, check_master, is_local, is_sparks_own
-
-if TYPE_CHECKING:
-    from pyspark.sql import SparkSession
-
-    from spark_batch.executor.tasks import Task
+lazy from spark_batch.executor.tasks import Task, warm_up_task
+lazy from spark_batch.spark.statistics import by_point
 
 # PySpark says this when it connects and in `mapInArrow`, but Ringcast passes it only Arrow. `toPandas` still warns.
 warnings.filterwarnings(
@@ -193,11 +193,6 @@ class Session:
         The workers load Ringcast's modules, and the cached code for the sweep `document`. If `document` is empty, Spark
         also computes the statistics of a dummy row, which loads its own code for statistics.
         """
-        import pyarrow as pa
-
-        from spark_batch.executor.tasks import warm_up_task
-        from spark_batch.spark.statistics import by_point
-
         self.compile_queries(False)
         self.collect(warm_up_task(document, memory_mb), self.slots, "id long")
         if not document:
@@ -209,8 +204,6 @@ class Session:
         """Return a new daemon thread, not yet started, that runs `work` and may use the session."""
         if self.connect:  # tags belong to the thread that sets them
             return threading.Thread(target=work, name=name, daemon=True)
-        from pyspark import InheritableThread
-
         thread: threading.Thread = InheritableThread(target=work, name=name, daemon=True)
         return thread
 
@@ -250,8 +243,6 @@ class Session:
 
 def check_version(spark: SparkSession | None = None) -> None:
     """Raise ScenarioError if PySpark or the session's Spark is too old. `spark-submit` and notebooks bring their own."""
-    import pyspark
-
     for name, version in (("PySpark", pyspark.__version__), ("Spark", spark.version if spark else "")):
         if (major := re.match(r"[0-9]+", version)) and int(major[0]) < MIN_SPARK:
             allowed = (

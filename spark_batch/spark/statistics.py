@@ -8,20 +8,17 @@ statistics from that array. Spark's own `avg` and `stddev_samp` add values in th
 digits depend on the partitions, and its `percentile` copies all values for each quantile.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import product
-from typing import TYPE_CHECKING
+
+lazy from pyspark.sql import Column, DataFrame
+lazy from pyspark.sql import functions as f
 
 from engine.run.measure.metrics import METRICS
 from engine.sweeps import Sweep
 from engine.sweeps.folder import MIN_FOR_QUANTILES
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE, beyond_table
-
-if TYPE_CHECKING:
-    from pyspark.sql import Column, DataFrame
 
 QUANTILES = tuple(k / 100 for k in range(101))
 HIGH_IS_BETTER = tuple(metric.name for metric in METRICS if metric.better == "more")
@@ -62,8 +59,6 @@ _SD = """case when n > 1 then sqrt(aggregate(
 
 def column(name: str) -> Column:
     """Refer to a column whose name may contain dots and backticks."""
-    from pyspark.sql import functions as f
-
     return f.col(quoted(name))
 
 
@@ -81,8 +76,6 @@ def to_long(rows: DataFrame, metrics: Sequence[str], *keys: str) -> DataFrame:
 
     The columns are `keys`, `metric` (its index in `metrics`) and `value` (null if the run has no value).
     """
-    from pyspark.sql import functions as f
-
     values = f.array(*(column(name).cast("double") for name in metrics))
     return rows.select(*map(column, keys), f.posexplode(values).alias("metric", "value"))
 
@@ -102,8 +95,6 @@ def by_point(
     sweep: tells which layers the protocol of each point has. Without it, every protocol is assumed to have all layers.
     tasks: the number of tasks that share the work, unless `single_partition` is set. By default, Spark chooses it.
     """
-    from pyspark.sql import functions as f
-
     # The axes get plain names until the end, because an axis may have the name of an intermediate column.
     keys = {f"axis_{k}": axis for k, axis in enumerate(axes)}
     long_rows = to_long(rows, metrics, "run", "point", "error", *axes)
@@ -130,8 +121,6 @@ def _collected(
     sweep: Sweep | None,
 ) -> DataFrame:
     """Return a row for each `group`, with the axes, `unhealed`, the `worst` run, and the arrays `runs` and `values`."""
-    from pyspark.sql import functions as f
-
     high_is_better = [k for k, name in enumerate(metrics) if name.partition(".")[0] in HIGH_IS_BETTER]
     # For some metrics, a missing value in a run without an error means that the network never healed.
     unhealed = f"value is null and error is null and {_null_is_unhealed(metrics, sweep)}"
@@ -149,8 +138,6 @@ def _collected(
 
 def _joined_blocks(blocks: DataFrame, axes: Iterable[str]) -> DataFrame:
     """Join the blocks of each point and metric, and keep the order of the runs."""
-    from pyspark.sql import functions as f
-
     points = blocks.groupBy("point", "metric").agg(
         f.expr("sort_array(collect_list(struct(block, runs, values))) as blocks"),
         *(f.first(axis).alias(axis) for axis in axes),
@@ -204,8 +191,6 @@ def _in_order(table: DataFrame, single_partition: bool, *keys: str) -> DataFrame
 
 def _name(metrics: Sequence[str]) -> Column:
     """Return the column `metric` with the metric's name instead of its index."""
-    from pyspark.sql import functions as f
-
     # Spark's arrays count from 1.
     return f.element_at(f.array(*map(f.lit, metrics)), f.col("metric") + 1).alias("metric")
 
@@ -244,8 +229,6 @@ def differences(
 
     The result has a row for each metric and a < b: `point_a`, `point_b`, `metric` (its name) and PAIR_COLUMNS.
     """
-    from pyspark.sql import functions as f
-
     # `rest` identifies the values of all axes but the compared axis.
     rest = f"point - point div {stride} % {size} * {stride} as rest"
     values = to_long(rows, metrics, "point", "seed").where("value is not null").selectExpr("*", rest)
@@ -271,8 +254,6 @@ def differences(
 
 def _with_interval(table: DataFrame) -> DataFrame:
     """Add Student's 95 % confidence interval of the mean, from n, mean and sd. It is null for one value."""
-    from pyspark.sql import functions as f
-
     # The t quantile for n - 1 degrees of freedom comes from a table, or from a series beyond it.
     t_from_table = f.expr(f"get({_numbers(TABLE)}, int(n) - 2)")  # null for fewer than two values
     t = f.when(f.expr(f"n - 1 <= {len(TABLE)}"), t_from_table).otherwise(beyond_table(f.expr("int(n - 1)")))

@@ -7,24 +7,22 @@ Except under `spark-submit`, Spark comes from the installed PySpark, so further 
 The workers of a running Spark Connect server use the Python with which that server was started.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import warnings
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy from pyspark import SparkConf, SparkContext
+lazy from pyspark.errors import PySparkException
+lazy from pyspark.sql import SparkSession
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark import launch
 from spark_batch.spark.java import class_archive, quoted, spark_home
 from spark_batch.spark.masters import check_master, is_local, is_on_this_machine
 from spark_batch.spark.session import DEFAULT_MASTER, Session, connect
-
-if TYPE_CHECKING:
-    from pyspark.sql import SparkSession
 
 LOOPBACK = ("127.0.0.1", "localhost", "::1")
 CONNECT_STATE = ("SPARK_CONNECT_MODE_ENABLED", "SPARK_CONNECT_AUTHENTICATE_TOKEN", "SPARK_LOCAL_REMOTE")
@@ -67,9 +65,6 @@ def _environment_restored() -> Iterator[None]:
 
 def _start_java() -> str:
     """Start Java unless it is running, and return its master. Raises: ScenarioError"""
-    from pyspark import SparkConf, SparkContext
-    from pyspark.errors import PySparkException
-
     must_find_address = SparkContext._gateway is None and "SPARK_LOCAL_IP" not in os.environ
     # Ringcast starts the installed PySpark instead of the Spark in SPARK_HOME, but with the settings of that Spark.
     if os.environ.get("SPARK_HOME") and not os.environ.get("SPARK_CONF_DIR"):
@@ -100,8 +95,6 @@ def _start_java() -> str:
 
 def _stop_java() -> None:
     """End the Java process that PySpark has started, before it has a session."""
-    from pyspark import SparkContext
-
     gateway = SparkContext._gateway
     assert gateway is not None
     SparkContext._gateway = SparkContext._jvm = None
@@ -123,8 +116,6 @@ def _java_options() -> str:
 
 def _create(master: str, settings: Mapping[str, str]) -> SparkSession:
     """Create the session in the running Java."""
-    from pyspark import SparkConf, SparkContext
-
     assert SparkContext._jvm is not None
     conf, address = (
         SparkConf().setAll(list(settings.items())),

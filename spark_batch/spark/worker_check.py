@@ -4,8 +4,6 @@ The check is a plain Python function on every slot: `mapInArrow` would itself ne
 Python does not start or has another version, Spark fails before the function runs, and its error tells why.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys
@@ -14,6 +12,8 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
+
+lazy from pyspark.sql.functions import udf
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark.errors import Cancelled
@@ -111,8 +111,6 @@ def check_workers(  # noqa: C901
 
 def _check_slots(session: Session, tag: str, slots: int) -> None:
     """Inspect the workers with one task for each slot, and raise WorkerError if a Python or a package is unsuitable."""
-    from pyspark.sql.functions import udf
-
     inspect = udf(
         _inspector({name: module for name, (module, _) in PACKAGES.items()}), "string", useArrow=False
     )

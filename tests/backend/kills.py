@@ -6,8 +6,6 @@ In turn it kills the server, the session processes, the batch process and Java, 
 runs. No confirmed command may be missing from the session's document, and each run of the sweep must appear exactly once.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import os

@@ -6,8 +6,6 @@ A document's number determines its content on every machine. The script prints t
 bystander's longest wait for a state frame. It fails if the server has an error, or the bystander is disconnected.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -6,8 +6,6 @@ import warnings
 import pytest
 
 import ringcast
-from engine.mobility.formats import registry
-from engine.scenario import read_file
 from ringcast._inputs import Inputs
 from ringcast._labels import Labels
 from ringcast.inputs import inputs
@@ -24,8 +22,8 @@ def parsed(monkeypatch, tmp_path):
     def counting(read):
         return lambda data, name, *more, **options: names.append(name) or read(data, name, *more, **options)
 
-    monkeypatch.setattr(read_file, "open_file", counting(read_file.open_file))
-    monkeypatch.setattr(registry, "read_movements", counting(registry.read_movements))
+    monkeypatch.setattr(inputs, "open_file", counting(inputs.open_file))
+    monkeypatch.setattr(inputs, "read_movements", counting(inputs.read_movements))
     monkeypatch.chdir(tmp_path)
     (tmp_path / "links.csv").write_text(LINKS, "utf-8")
     return names

@@ -1,7 +1,5 @@
 """Defines small protocols in ordinary Python whose messages and bytes are easy to count."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from ringcast import Protocol, Publication, message
