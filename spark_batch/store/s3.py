@@ -203,8 +203,6 @@ def connect(address: S3Address, option: str) -> S3Files:
         from pyarrow.fs import S3FileSystem
     except ImportError:
         raise ScenarioError(option, str(address), "pyarrow from PyPI", "this pyarrow has no S3") from None
-    # One request for a small file instead of three.
-    version_options = {"allow_delayed_open": True} if int(pa.__version__.partition(".")[0]) >= 21 else {}
     proxy = proxy_for(address, option)
     store = S3FileSystem(
         access_key=address.access_key,
@@ -215,7 +213,7 @@ def connect(address: S3Address, option: str) -> S3Files:
         connect_timeout=TIMEOUT_S,
         request_timeout=TIMEOUT_S,
         proxy_options=proxy,
-        **version_options,
+        allow_delayed_open=True,  # one request for a small file instead of three
     )
     files = S3Files(store, address, option, f"{proxy['host']}:{proxy['port']}" if proxy else "")
     files.check()

@@ -20,7 +20,6 @@ _PYTHON_TYPES: dict[str, type | None] = {
     "floating": float,
     "number": float,
     "bool": bool,
-    "bool_": bool,  # before NumPy 2
     "str_": str,
     "bytes_": bytes,
 }
