@@ -1,8 +1,8 @@
 """Detects when a user's file, such as `engine.py`, hides one of Ringcast's packages, which have common names."""
 
+import os  # pathlib would slow down `ringcast --help`
 import sys
 from importlib.util import find_spec
-from pathlib import Path
 
 
 def check_packages(*names: str) -> None:
@@ -14,12 +14,13 @@ def check_packages(*names: str) -> None:
             origin = getattr(find_spec(name), "origin", None)
         if origin is None:
             continue
-        path = Path(origin)
-        is_package = path.stem == "__init__"
+        folder, file = os.path.split(origin)
+        is_package = os.path.splitext(file)[0] == "__init__"
         # The genuine package is a folder beside the folder `ringcast`.
-        if not (is_package and (path.parents[1] / "ringcast" / "_packages.py").exists()):
+        beside = os.path.join(os.path.dirname(folder), "ringcast", "_packages.py")
+        if not (is_package and os.path.exists(beside)):
             raise ImportError(
-                f"{path.parent if is_package else path} hides Ringcast's own package {name!r}. Rename "
+                f"{folder if is_package else origin} hides Ringcast's own package {name!r}. Rename "
                 "your file or folder, or start Python in another folder.",
                 name=name,
                 path=origin,
