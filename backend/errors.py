@@ -104,7 +104,7 @@ class Refusal(Exception):
         super().__init__(message)
 
     @classmethod
-    def of(cls, status: int, error: Problem, retry_s: int | None = None) -> "Refusal":
+    def of(cls, status: int, error: Problem, retry_s: int | None = None) -> Refusal:
         """Return the refusal that has this body."""
         refusal = cls(status, error.path, "", error.allowed, error.message, retry_s)
         refusal.error = error

@@ -86,7 +86,7 @@ def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
     return table
 
 
-def _reach(sweep: Sweep, rows: pd.DataFrame) -> "pd.Series[float]":
+def _reach(sweep: Sweep, rows: pd.DataFrame) -> pd.Series:
     """Return the reach, indexed by point."""
     reaches = Reaches(sweep)
     reaches.add({name: rows[name].tolist() for name in ("point", *REACH_COLUMNS) if name in rows})

@@ -76,7 +76,7 @@ class Challenge(BaseModel):
     """What the student has to reach from the start of the last step on."""
 
     less_is_better: bool
-    best: "Result" = Field(description="the result of the lesson's own solution")
+    best: Result = Field(description="the result of the lesson's own solution")
     solution: dict[str, Any] = Field(description="the scenario with the commands of that solution")
     reorders: bool = Field(
         False, description="the solution reorders the messages of a protocol that assumes FIFO links"

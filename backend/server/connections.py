@@ -51,7 +51,7 @@ class PatientProtocol(H11Protocol):
     spare = SPARE
     header_s = HEADER_S
     _deadline: asyncio.TimerHandle | None = None
-    _silent: ClassVar[dict["PatientProtocol", None]] = {}  # proxy connections without a request, oldest first
+    _silent: ClassVar[dict[PatientProtocol, None]] = {}  # proxy connections without a request, oldest first
 
     @staticmethod
     def is_proxy(address: str | None) -> bool:
@@ -59,7 +59,7 @@ class PatientProtocol(H11Protocol):
         return False
 
     @classmethod
-    def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type["PatientProtocol"]:
+    def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type[PatientProtocol]:
         """Return a subclass whose limit per IP address lets `viewers` people each open a socket for every compared run."""
         class_attributes = {
             "sockets": viewers * (1 + MAX_COMPARED),
@@ -130,10 +130,10 @@ class AbortingProtocol(WebSocketsSansIOProtocol):
     _allowance: Bucket | None = None
     _rate: ClassVar[float]  # bytes a second
     _burst: ClassVar[int]
-    _unread: ClassVar[dict["AbortingProtocol", int]]  # the bytes of long messages, the oldest first
+    _unread: ClassVar[dict[AbortingProtocol, int]]  # the bytes of long messages, the oldest first
 
     @classmethod
-    def limited_by(cls, settings: Settings) -> type["AbortingProtocol"]:
+    def limited_by(cls, settings: Settings) -> type[AbortingProtocol]:
         """Return a subclass that lets a client send many short messages, and the longest message every four seconds."""
         class_attributes = {
             "_rate": settings.max_message / 4 + COMMAND_BYTES * settings.command_rate,

@@ -59,7 +59,7 @@ class Printout:
             self._logs.append(log := _Log(run))
         log.lines.append((_moment_of(run), line))
 
-    def outside_runs(self) -> "Printout":
+    def outside_runs(self) -> Printout:
         """A copy without the lines of runs."""
         copy = Printout()
         copy._outside.extend(self._outside)

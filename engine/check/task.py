@@ -49,7 +49,7 @@ class Task:
         *,
         exhaustive: bool = False,
         nodes: int | None = None,
-    ) -> "Task":
+    ) -> Task:
         """Return the task with the options that a user has given. Raises ScenarioError.
 
         An exhaustive check has random cases only if the user or an exercise asks for them.

@@ -128,7 +128,7 @@ class Pooled(Flat):
     def __len__(self) -> int:
         return self.pool.n
 
-    def __getitem__(self, v: int) -> "PooledRow":
+    def __getitem__(self, v: int) -> PooledRow:
         if not 0 <= v < self.pool.n:
             raise IndexError(v)
         return PooledRow(self, v)

@@ -36,7 +36,7 @@ class MessageCopy(NamedTuple):
         return list(self._replace(message=storage.listed(self.message)))
 
     @classmethod
-    def from_plain(cls, spec: ProtocolSpec, saved: list[Any]) -> "MessageCopy":
+    def from_plain(cls, spec: ProtocolSpec, saved: list[Any]) -> MessageCopy:
         """The copy that `as_plain` saved."""
         copy = cls(*saved)
         fields = (tuple(x) if isinstance(x, list) else x for x in copy.message)

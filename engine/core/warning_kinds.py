@@ -90,7 +90,7 @@ class WarningKind(StrEnum):
         case: str = "",
         params: Iterable[str] = (),
         advice: Advice | None = None,
-    ) -> list["RunWarning"]:
+    ) -> list[RunWarning]:
         """Return a warning of this kind for each wording that is not empty. `RunWarning` explains the arguments."""
         found, given = [], tuple(params)
         for wording in filter(None, wordings):

@@ -47,7 +47,7 @@ class Device(Part):
     hop_limit: Annotated[int, WholeNumber(0, 7)] | None = optional("how often its messages may be repeated")
 
     @model_validator(mode="after")
-    def _heard_by_a_node(self) -> "Device":
+    def _heard_by_a_node(self) -> Device:
         if self.heard and self.node is None:
             raise invalid("heard without node", "heard together with the node that heard them")
         if self.node in (self.heard or ()):

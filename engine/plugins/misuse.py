@@ -59,7 +59,7 @@ def with_warning(spec: ProtocolSpec) -> ProtocolSpec:
     return spec
 
 
-def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list["_Function"]:
+def _functions(nodes: list[ast.AST], declared: dict[tuple[str, str], Field]) -> list[_Function]:
     """Return an analyser for each function among a file's syntax `nodes`. `declared` has the state's fields.
 
     Whether a helper's parameter is a node, a slot or a plain number is inferred from its calls, if they all agree.

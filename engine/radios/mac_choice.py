@@ -97,7 +97,7 @@ class MacSettings(NamedTuple):
 class HintsByMac(ProtocolHints):
     """The `protocol_hints` of a class, which each of its radios sees with the changes of its own MAC."""
 
-    def __get__(self, radio: "MacChoice | None", owner: type) -> ProtocolHints:
+    def __get__(self, radio: MacChoice | None, owner: type) -> ProtocolHints:
         return radio.mac_settings.hints_on(self) if radio else ProtocolHints(*self)
 
 

@@ -155,7 +155,7 @@ class Radio(Variant):
         """Return a function that gives the delivery ratio between two positions, or None if positions do not matter."""
         return None
 
-    def signals(self, seed: int, range_m: float) -> Signals:
+    def signals(self, seed: int, range_m: float) -> "Signals":  # noqa: UP037 (the import needs numpy)
         """Return the tables of received power for mobile nodes. By default, all nodes within `range_m` hear each other."""
         import numpy as np  # only where nodes move
 

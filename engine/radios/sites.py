@@ -50,7 +50,7 @@ class Site(NamedTuple):
         """The gain and the height."""
         return self.gain_dbi, self.antenna_height_m
 
-    def updated(self, given: OwnRadio | None) -> "Site":
+    def updated(self, given: OwnRadio | None) -> Site:
         """Return these values with the fields that `given` sets."""
         return self._replace(**{k: x for k in self._fields if (x := getattr(given, k, None)) is not None})
 

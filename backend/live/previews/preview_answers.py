@@ -85,7 +85,7 @@ class Refused(Withheld):
         self.none.brief = _sentence("refused", error.problem)
 
     @classmethod
-    def of(cls, command: Document, error: ScenarioError) -> "Refused":
+    def of(cls, command: Document, error: ScenarioError) -> Refused:
         """Translate the error of one of the preview's commands into the fields of the request."""
         whole, fields = FIELDS[command["do"]]
         inner = error.path.removeprefix("event.")
@@ -133,7 +133,7 @@ class Moment:
         return track.broadcast.jumps, track.run.now, track.run.progress, track.run.digest
 
     @classmethod
-    def of(cls, track: Track) -> "Moment":
+    def of(cls, track: Track) -> Moment:
         """Take the snapshot. Call this in the session's task. Raises Withheld."""
         run, key = track.run, cls.key_of(track)
         try:

@@ -77,7 +77,7 @@ class Broadcast:
         branches: Branches,
         first_command: int,
         expected: ExpectedDigest | None,
-        main: "Broadcast | None" = None,
+        main: Broadcast | None = None,
         earlier: Earlier | None = None,
     ) -> None:
         self._earlier = earlier

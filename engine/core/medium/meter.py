@@ -46,7 +46,7 @@ class Meter(NamedTuple):
     radio_s: list[list[float]]
 
     @classmethod
-    def starting(cls, n: int) -> "Meter":
+    def starting(cls, n: int) -> Meter:
         """The meter of n nodes at the start of a run."""
         return cls([[0] * n for _ in range(TRAFFIC_ROWS)], [[0.0] * n for _ in range(RADIO_ROWS)])
 

@@ -57,7 +57,7 @@ class Pairs(NamedTuple):
     number: Any
 
     @classmethod
-    def of(cls, n: int) -> "Pairs":
+    def of(cls, n: int) -> Pairs:
         """Return the pairs of n nodes."""
         a, b = np.triu_indices(n, 1)
         number = np.zeros((n, n), np.int64)

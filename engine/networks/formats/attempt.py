@@ -38,7 +38,7 @@ class Reading(NamedTuple):
     header: int | None = None
     doubt: ScenarioError | None = None
 
-    def doubted(self, header: int, doubt: ScenarioError) -> "Reading":
+    def doubted(self, header: int, doubt: ScenarioError) -> Reading:
         """Return a copy of this interpretation that uses the line `header` as its header, and needs the user's
         confirmation.
 
@@ -119,15 +119,15 @@ class Attempt[T: Result]:
         """
         return self.reading.fit == Fit.BY_HEADER or bool(self.reading.fit and self.result)
 
-    def is_larger_than(self, others: "list[Attempt[T]]") -> bool:
+    def is_larger_than(self, others: list[Attempt[T]]) -> bool:
         """Return whether it has more nodes than each of the others, and enough links to connect its nodes."""
         return self.links + 1 >= len(self.nodes) > max(len(other.nodes) for other in others)
 
-    def agrees(self, other: "Attempt[T]") -> bool:
+    def agrees(self, other: Attempt[T]) -> bool:
         """Return whether both readings give the same network."""
         return other is self or other.meaning == self.meaning
 
-    def is_about(self, other: "Attempt[T]") -> bool:
+    def is_about(self, other: Attempt[T]) -> bool:
         """Return whether this result mostly concerns nodes that the result of `other` also has.
 
         That is so if `other` has both nodes of most of this result's links or, if there are no links, most of its

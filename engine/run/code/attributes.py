@@ -23,7 +23,7 @@ class _Channel(int):
 
     name: str
 
-    def __new__(cls, number: int, names: Sequence[str]) -> "_Channel":
+    def __new__(cls, number: int, names: Sequence[str]) -> _Channel:
         channel = super().__new__(cls, number)
         channel.name = names[number] if number < len(names) else str(number)
         return channel

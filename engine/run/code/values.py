@@ -54,7 +54,7 @@ class _Call:
     file: str
     function: Function
     meanings: Meanings
-    site: tuple["_Call", ast.Call] | None
+    site: tuple[_Call, ast.Call] | None
     statement: Statement | None = None
     before: dict[str, tuple[list[Any], str | None]] = field(default_factory=dict)
     has_raised: bool = False

@@ -47,7 +47,7 @@ class Model(NamedTuple):
     seed: int
     radio: Radio
     topics: Channels
-    movement: "Movement | None"
+    movement: "Movement | None"  # noqa: UP037
     measured: Mapping[Pair, float]
 
     @property

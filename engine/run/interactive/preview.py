@@ -93,7 +93,7 @@ class Trial:
     run: Run
 
     @classmethod
-    def resume(cls, scenario: Scenario, snapshot: bytes) -> "Trial":
+    def resume(cls, scenario: Scenario, snapshot: bytes) -> Trial:
         """Copy the run whose `kept` returned this snapshot."""
         return cls(Run(scenario, drawn=False, judged=False, saved=snapshot))
 

@@ -22,7 +22,7 @@ class Arc(NamedTuple):
     length: int
 
     @classmethod
-    def between(cls, start: int, end: int, length: int) -> "Arc":
+    def between(cls, start: int, end: int, length: int) -> Arc:
         """Return the interval from `start` to `end`, which is the whole ring if they are equal."""
         return cls(start, (end - start) % length or length, length)
 
@@ -34,11 +34,11 @@ class Arc(NamedTuple):
         """Whether the position lies between the two ends."""
         return 0 < self.steps_to(position) < self.size
 
-    def contains(self, other: "Arc") -> bool:
+    def contains(self, other: Arc) -> bool:
         """Whether the other interval lies within this interval."""
         return self.size == self.length or self.steps_to(other.start) + other.size <= self.size
 
-    def overlaps(self, other: "Arc") -> bool:
+    def overlaps(self, other: Arc) -> bool:
         """Whether the intervals share a step of the ring."""
         return self.steps_to(other.start) < self.size or other.steps_to(self.start) < other.size
 
@@ -46,7 +46,7 @@ class Arc(NamedTuple):
         """Yield the positions between the two ends."""
         return ((self.start + k) % self.length for k in range(1, self.size))
 
-    def without(self, others: Sequence["Arc"]) -> Iterator["Arc"]:
+    def without(self, others: Sequence[Arc]) -> Iterator[Arc]:
         """Yield the parts that none of the other intervals covers, if they hold a position."""
         # An interval that wraps around this interval's start also covers its beginning, so each is listed twice.
         covered = sorted(

@@ -62,7 +62,7 @@ class Reach(NamedTuple):
     @staticmethod
     def of(
         received: float, subscribed: float, expected: float, in_time: float | None = None, backlog: float = 0
-    ) -> "Reach":
+    ) -> Reach:
         """Return the reach for the counts of these names."""
         if not subscribed:
             return Reach(None, 0, 1)

@@ -53,7 +53,7 @@ class Publication:
         """
         return [first for v, first in self.delivered.items() if v in self.expected or v in self.out_of_reach]
 
-    def copy(self) -> "Publication":
+    def copy(self) -> Publication:
         """Return an entry with the same contents, which another run can extend without changing this entry."""
         values = vars(self).copy()
         for name in ("expected", "out_of_reach", "routed", "delivered", "sends", "hops"):

@@ -48,7 +48,7 @@ class Legitimacy:
         self._shape = _shape(*keys_with_truth)
 
     @cached_property
-    def _rows(self) -> list["_Rows"]:
+    def _rows(self) -> list[_Rows]:
         """The fields that each judge reads. Finding them takes time, and compiled judges do not need them."""
         return [_Rows(self._spec, layer, judge) for layer, judge in self._judged]
 

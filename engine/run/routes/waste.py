@@ -28,7 +28,7 @@ class _Copy:
     receiver: int
     position: int
     message: Any
-    parent: "_Copy | None"
+    parent: _Copy | None
     has_served: bool = False
 
 

@@ -23,8 +23,8 @@ EVENTS_NEEDED: dict[Place, int] = {"loaded": 4_000, "cached": 100_000, "missing"
 MOST_CODES = 100
 """A long-lived process may see any number of edited protocols, so it counts the events of only so many."""
 
-_loaded: set["Code"] = set()
-_interpreted: Counter["Code"] = Counter()
+_loaded: set[Code] = set()
+_interpreted: Counter[Code] = Counter()
 """The events that this process has interpreted for lack of code, since it last looked for that code in the cache."""
 
 
@@ -43,7 +43,7 @@ class Code(NamedTuple):
     shares_medium: bool
 
     @classmethod
-    def of(cls, spec: ProtocolSpec, radio: Radio) -> "Code":
+    def of(cls, spec: ProtocolSpec, radio: Radio) -> Code:
         """Return the identifier of the machine code that simulates this protocol with this radio."""
         return cls(spec.name, spec.origin.digest if spec.origin else "", radio.shares_medium)
 

@@ -63,7 +63,7 @@ class ScenarioDemand:
         self._scenario, self._network, self._workload = scenario, network, workload
         self.params, self.nodes, self._count_subscriptions = dict(params), network.n, count_subscriptions
 
-    def after(self, grown: Settled) -> "ScenarioDemand":
+    def after(self, grown: Settled) -> ScenarioDemand:
         """Return the demand of `grown`, which is this scenario with a live command appended."""
         return ScenarioDemand(grown, self._network, self.params, self._workload, self._count_subscriptions)
 

@@ -39,11 +39,11 @@ class StepLog:
     from_s: float = 0.0
 
     @classmethod
-    def empty(cls, layers: int) -> "StepLog":
+    def empty(cls, layers: int) -> StepLog:
         """Return the log of a run that has not begun."""
         return cls([0.0] * (layers + 1))
 
-    def after_fault(self, t: float, failed: FailedPart | None) -> "StepLog":
+    def after_fault(self, t: float, failed: FailedPart | None) -> StepLog:
         """Return the log for a fault at time t. The latest sample holds until the next sample."""
         log = StepLog.empty(len(self.sums) - 1)
         log.from_s, log.failed, log.was_wrong = t, failed, any(self.wrong)
@@ -87,7 +87,7 @@ class StepLog:
         return vars(self) | {"changes": list(map(list, self.changes)), "wrong": list(self.wrong)}
 
     @classmethod
-    def from_plain(cls, saved: dict[str, Any]) -> "StepLog":
+    def from_plain(cls, saved: dict[str, Any]) -> StepLog:
         """Return the log that `as_plain` saved."""
         fields = {name: copy(value) for name, value in saved.items()}
         fields["wrong"] = tuple(saved["wrong"])

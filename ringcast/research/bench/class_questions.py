@@ -39,7 +39,7 @@ class Questions:
     causes: list[str]
 
     @classmethod
-    async def about(cls, presenter: Browser, session: dict[str, Any]) -> "Questions":
+    async def about(cls, presenter: Browser, session: dict[str, Any]) -> Questions:
         """Return the questions about the missed publication of a session from `create_session`. Raises OSError."""
         path = f"api/sessions/{session['id']}"
         why = await presenter.ask(f"{path}/publications/{MISSED}/why")

@@ -7,7 +7,7 @@ from engine.networks import diameter
 from engine.networks.diameter import Diameter, diameter_of
 
 
-def _found(graph: "nx.Graph[int]") -> Diameter:
+def _found(graph: nx.Graph) -> Diameter:
     return diameter_of(range(len(graph)), [list(graph[v]) for v in range(len(graph))])
 
 

@@ -36,7 +36,7 @@ class Route(NamedTuple):
 @dataclass
 class Tree:
     event: Publication
-    children: list["Tree"]
+    children: list["Tree"]  # noqa: UP037 (as users write it)
 
 
 def with_attribute(record, **attributes):

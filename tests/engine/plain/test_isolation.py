@@ -56,7 +56,7 @@ class Cached:
 
 @dataclass(slots=True)
 class Slotted:
-    inner: "Slotted | None" = None
+    inner: "Slotted | None" = None  # noqa: UP037 (as users write it)
     events: list[Publication] = field(default_factory=list)
 
 

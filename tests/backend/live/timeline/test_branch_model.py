@@ -73,7 +73,7 @@ class Line:
     events: tuple
     t: float
     own: int = 0
-    before: "Line | None" = None
+    before: Line | None = None
     name: str = ""
 
     def contains(self, other):
