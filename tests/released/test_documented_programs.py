@@ -11,6 +11,7 @@ import sysconfig
 
 import pytest
 
+from spark_batch.spark.java import JAVA_OPTIONS
 from tests.backend.support import serving, settings_for
 from tests.released.support import HERE, MODEL_CORRECTIONS, case, frozen
 
@@ -38,6 +39,7 @@ def test_a_program_that_follows_the_manual_still_works(files_of, address, tmp_pa
         "PYTHONOPTIMIZE": "",  # which would remove the assertions
         "RINGCAST_DATA": str(tmp_path / "data"),
         "RINGCAST_MASTER": "local[1]",
+        "SPARK_SUBMIT_OPTS": JAVA_OPTIONS,  # Java need not optimise its code for such a short program
         "XDG_DATA_HOME": str(tmp_path / "share"),  # for the key of real nodes
         "no_proxy": "127.0.0.1",
     }

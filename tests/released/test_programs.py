@@ -24,6 +24,7 @@ from engine.sweeps.earlier.removed_metrics import REMOVED
 from ringcast import cli
 from ringcast.research import bench
 from spark_batch import __main__ as spark_main
+from spark_batch.spark.java import JAVA_OPTIONS
 from tests.released.support import HERE, case, frozen, upgraded, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
@@ -72,7 +73,7 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
 ):
     program = upgraded_program(shutil.copytree(files_of(version), tmp_path / version), version)
     command = [sys.executable, program, tmp_path / "results"]
-    env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
+    env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data"), "SPARK_SUBMIT_OPTS": JAVA_OPTIONS}
     done = subprocess.run(
         command + ([] if spark else ["--no-spark"]), env=env, capture_output=True, text=True, check=False
     )

@@ -21,11 +21,13 @@ class StudyFlood(ringcast.Protocol):
             self.all.flood(p)
 
 
+EVENTS = [{"t": 0, "do": "subscribe", "node": node, "channel": "a"} for node in "13"]
+EVENTS.append({"t": 6, "do": "publish", "node": "0", "channel": "a"})
+BASE = {"protocol": StudyFlood, "topology": {"kind": "line", "n": 4}, "events": EVENTS, "duration_s": 9}
+
+
 def totals(spark=None):
-    events = [{"t": 0, "do": "subscribe", "node": node, "channel": "a"} for node in "13"]
-    events.append({"t": 6, "do": "publish", "node": "0", "channel": "a"})
-    base = {"protocol": StudyFlood, "topology": {"kind": "line", "n": 4}, "events": events, "duration_s": 9}
-    deliveries = ringcast.sweep_deliveries(base=base, repetitions=2, spark=spark)
-    nodes = ringcast.sweep_nodes(base=base, repetitions=2, spark=spark)
+    deliveries = ringcast.sweep_deliveries(base=BASE, repetitions=2, spark=spark)
+    nodes = ringcast.sweep_nodes(base=BASE, repetitions=2, spark=spark)
     frames = deliveries.groupBy("state", "hops").count(), nodes.groupBy("run").sum("sent")
     return [sorted(map(list, frame.collect())) for frame in frames]

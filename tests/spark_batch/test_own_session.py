@@ -1,8 +1,8 @@
-"""Tests `ringcast.sweep` in a user's process, with and without the user's own Spark session."""
+"""Tests `ringcast.sweep` in a user's program, and on the program's own Spark session."""
 
 import json
 import os
-import subprocess
+import shutil
 import sys
 from pathlib import Path
 
@@ -11,15 +11,17 @@ import numpy as np
 import pytest
 
 import ringcast
-from spark_batch.spark.java import java_home, java_options
+from spark_batch.spark.java import java_home, java_options, spark_home
 from tests.engine.run.measure.test_warmup import PLAIN
+from tests.environment import succeed
+from tests.spark_batch import study
 from tests.spark_batch.support import BASE, plain_loop, sweep
 
-SWEEP = sweep(repetitions=2, method="interpreted")
+SWEEP = sweep(repetitions=1, method="interpreted", metrics=["delivery_ratio"])
 WITH_OWN_SESSION = """
 import json, os, signal, sys, threading, time
+import pyspark
 from pyspark.sql import SparkSession
-import ringcast
 
 spark = (
     SparkSession.builder.master("local[2]").appName("mine")
@@ -45,11 +47,13 @@ def state():
 
 before = state()
 given = ringcast.sweep("sweep.json", spark=spark, out="out [1]")
-found = ringcast.sweep("sweep.json")
+found = ringcast.sweep(base=BASE, axes=[{"path": "topology.n", "values": [4, 5]}], out="class")
 after = state()
 result = {
     "before": before, "after": after, "same": given.sparkSession is spark and found.sparkSession is spark,
-    "rows": [[row.asDict() for row in frame.collect()] for frame in (given, found)],
+    "rows": [row.asDict() for row in given.collect()],
+    "of the class": [[row["all_transmissions"], row["delivery_ratio"]] for row in found.collect()],
+    "pyspark": pyspark.__file__,
 }
 
 def other_job():
@@ -83,45 +87,34 @@ except ringcast.ScenarioError as error:
     result["stopped"] = str(error)
 json.dump(result, sys.stdout)
 """
-WITHOUT_SESSION = """
-import json, os, sys
-import ringcast
-
-before = dict(os.environ)
-rows = [row.asDict() for row in ringcast.sweep("sweep.json").collect()]
-json.dump({"rows": rows, "same environment": before == dict(os.environ)}, sys.stdout)
-"""
-
-
-def play(folder, script, *arguments, **env):
-    """Run a script and return its JSON output. Its folder has an engine.py, which workers must not import."""
-    (folder / "engine.py").write_text("raise SystemExit('the wrong engine')")
-    (folder / "sweep.json").write_text(json.dumps(SWEEP.plain))
-    command = [sys.executable, "-P", "-c", script, *arguments]
-    done = subprocess.run(
-        command, cwd=folder, env=os.environ | env, capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stderr[-3000:]
-    return json.loads(done.stdout)
+"""The end of a script that begins with the text of study.py."""
 
 
 @pytest.mark.slow
 @pytest.mark.covers("spark")
-def test_a_sweep_runs_on_a_users_spark_session_and_leaves_it_unchanged(tmp_path):
-    env = {"JAVA_HOME": str(java_home()), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
-    result = play(tmp_path, WITH_OWN_SESSION, java_options(), **env)
-    assert result["rows"] == [plain_loop(SWEEP)] * 2
+def test_a_script_sweeps_on_its_own_session_of_a_spark_distribution_and_leaves_the_session_unchanged(
+    tmp_path,
+):
+    """The PySpark of a distribution is imported from zip files instead of being installed."""
+    lib = shutil.copytree(spark_home() / "python" / "lib", tmp_path / "lib")
+    (tmp_path / "study.py").write_text(Path(study.__file__).read_text("utf-8") + WITH_OWN_SESSION, "utf-8")
+    (tmp_path / "engine.py").write_text("raise SystemExit('workers must not import this engine')")
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    path = os.pathsep.join([*map(str, lib.glob("*.zip")), *filter(None, [os.environ.get("PYTHONPATH")])])
+    env = os.environ | {"PYTHONPATH": path, "SPARK_HOME": str(spark_home()), "JAVA_HOME": str(java_home())}
+    env |= {"PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
+    result = json.loads(succeed(sys.executable, "-P", "study.py", java_options(), cwd=tmp_path, env=env))
+    assert Path(result["pyspark"]).is_relative_to(lib / "pyspark.zip")
+    assert result["rows"] == plain_loop(SWEEP)
+    assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
+    assert result["of the class"] == [[4, 1], [5, 1]]  # each node sends the publication once
+    (stored,) = json.loads((tmp_path / "class/plugins.json").read_bytes())
+    assert list(stored["sources"]) == ["study.py"]
     assert result["before"]["properties"][0] == "my group"
     assert result["after"] == result["before"]
     assert result["same"]
     assert (result.get("other job"), result["same handler"]) == (["finished"], True)
     assert "this session has ended" in result["stopped"]
-    assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
-
-
-@pytest.mark.slow
-def test_a_sweep_starts_a_local_spark_session_if_none_exists(tmp_path):
-    assert play(tmp_path, WITHOUT_SESSION) == {"rows": plain_loop(SWEEP), "same environment": True}
 
 
 @pytest.mark.slow

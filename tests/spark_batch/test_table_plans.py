@@ -116,8 +116,8 @@ def test_a_name_has_one_line_and_no_markup(name, expected):
 
 
 @pytest.mark.slow
-def test_jobs_and_plans_carry_the_name_as_text_and_the_callers_description_stays(session, capsys):
-    spark, context, name = session.spark, session.spark.sparkContext, "<a href='/jobs'>it's</a> `100%s`"
+def test_jobs_and_plans_carry_the_name_as_text_and_the_callers_description_stays(borrowed, capsys):
+    spark, context, name = borrowed.spark, borrowed.spark.sparkContext, "<a href='/jobs'>it's</a> `100%s`"
     quoted = "\"< a href='/jobs'>it's< /a> `100%s`\""
     store = context._jsc.sc().statusStore()
 

@@ -80,8 +80,8 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
         cluster.start(workers=1)
     of, driver = sweep(), tmp_path / "driver"
     out = folder(driver / "out[1]", of)
-    out.write_plan(plan := Plan.of(of.runs, 1, 1, 16))  # the other 32 chunks wait for these 16
-    gate, later = Gate(tmp_path / "gate", "waves"), list(plan.order())[16:]
+    out.write_plan(plan := Plan.of(of.runs, 2, 2, 8))  # the other 16 chunks wait for these 8
+    gate, later = Gate(tmp_path / "gate", "waves"), list(plan.order())[8:]
     gate.hold(later)
     python, notes = cluster.folder / "python", cluster.folder / "notes"
     python.write_text(WORKERS_PYTHON.format(out=out.path, notes=notes, python=sys.executable))
@@ -105,7 +105,7 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
         while not state():
             assert process.poll() is None, errors.read_text()
             assert time.monotonic() < deadline, errors.read_text()
-            time.sleep(0.05)
+            time.sleep(0.2)
 
     def a_twin_has_won() -> bool:
         """Suspend the first worker's Python processes, and return whether another speculative task has succeeded."""
@@ -122,7 +122,7 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
             until(a_twin_has_won)
             written = {number: out.chunk(number).stat().st_mtime_ns for number in out.chunks()}
             os.killpg(worker, signal.SIGKILL)
-            assert len(written) < of.runs
+            assert len(written) < plan.chunks
             gate.hold([])
             assert process.wait(600) == 0, errors.read_text()
         finally:
@@ -133,11 +133,12 @@ def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and
     outside, *on_workers = notes.read_text().splitlines()
     assert (outside, set(on_workers)) == ("read yes, write yes", {"read no, write no"})
     assert _events(driver, "SparkListenerExecutorRemoved")
-    assert rows(out) == plain_loop(of)
+    loop = plain_loop(of)
+    assert rows(out) == loop
     assert written == {number: out.chunk(number).stat().st_mtime_ns for number in written}
     assert not list(out.path.rglob(".*"))
     assert out.done
-    check_summary(out, plain_loop(of))
+    check_summary(out, loop)
 
 
 def _check_privacy(cluster: Cluster, driver_pid: int, driver: Path) -> None:

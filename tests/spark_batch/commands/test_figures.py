@@ -9,19 +9,20 @@ from engine.kernels.studies import gains
 from ringcast.cli import main
 from ringcast.research.figures import psvr_7, psvr_9, psvr_10
 from ringcast.research.figures.parallel import map_calls, on_spark, play_runs
+from tests.engine.support import long_unless
 from tests.spark_batch.support import BASE
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", [long_unless(x == "psvr-7", x) for x in ("psvr-7", "psvr-9", "psvr-10")])
 def test_figure_files_are_byte_identical_with_and_without_spark(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
     monkeypatch.setitem(psvr_7.GRAPHS, "quick", 20)
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))
     monkeypatch.setitem(psvr_9.NETWORKS, "quick", 12)
     monkeypatch.setitem(psvr_10.NETWORKS, "quick", 20)
-    for name in ("psvr-7", "psvr-9", "psvr-10"):
-        assert main(["figure", name, "--out", str(tmp_path / "here")]) == 0
+    assert main(["figure", name, "--out", str(tmp_path / "here")]) == 0
     asked = list[str]()
 
     def already(master: str) -> AbstractContextManager[None]:
@@ -30,15 +31,14 @@ def test_figure_files_are_byte_identical_with_and_without_spark(
 
     with on_spark("local[2]"):  # once: the command's own is one more Spark that starts
         monkeypatch.setattr("ringcast.research.figures.parallel.on_spark", already)
-        for name in ("psvr-7", "psvr-9", "psvr-10"):
-            assert main(["figure", name, "--out", str(tmp_path / "spark"), "--master", "local[2]"]) == 0
+        assert main(["figure", name, "--out", str(tmp_path / "spark"), "--master", "local[2]"]) == 0
         runs = [{"seed": seed, "radio.loss": loss} for seed in (1, 2) for loss in (0.0, 2.0)]
         there = play_runs(BASE, runs, 1)
         with pytest.raises(RuntimeError, match="bogus"):
             map_calls(gains, [{"bogus": 1}])
-    assert asked == ["local[2]"] * 3
+    assert asked == ["local[2]"]
     here = sorted((tmp_path / "here").iterdir())
-    assert len(here) == 9
+    assert len(here) == 3
     for path in here:
         assert path.read_bytes() == (tmp_path / "spark" / path.name).read_bytes(), path.name
     assert there == play_runs(BASE, runs, 1)

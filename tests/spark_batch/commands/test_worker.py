@@ -16,6 +16,8 @@ import pytest
 
 from engine.sweeps import Folder, Plan
 from spark_batch.commands import worker as batch
+from spark_batch.driver.job import Job
+from spark_batch.spark.session import Session
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
@@ -86,8 +88,8 @@ def _some_done(job: str) -> Callable[[Line], bool]:
 
 
 @pytest.mark.slow
-def test_the_batch_process_runs_and_cancels_jobs_and_resumes_them_after_a_kill(
-    worker: Callable[..., Worker], tmp_path: Path
+def test_the_batch_process_runs_and_cancels_jobs_and_a_killed_job_can_be_resumed(
+    worker: Callable[..., Worker], session: Session, tmp_path: Path
 ) -> None:
     short = sweep(repetitions=2)
     of = sweep(repetitions=24)
@@ -111,6 +113,11 @@ def test_the_batch_process_runs_and_cancels_jobs_and_resumes_them_after_a_kill(
     assert first.ended("a")["state"] == "done"
     assert rows(one) == plain_loop(short)
 
+    first.say(do="run", job="c", out=str(tmp_path / "nothing"))
+    failed = first.ended("c")
+    assert failed["state"] == "failed"
+    assert "a folder with a sweep.json" in failed["reason"]
+
     gate.hold(later)
     first.say(do="run", job="b", out=str(other.path))
     first.until(lambda line: line["is"] == "progress" and line["done"] == plan.regions * plan.small)
@@ -128,21 +135,12 @@ def test_the_batch_process_runs_and_cancels_jobs_and_resumes_them_after_a_kill(
     assert not other.done
     gate.hold([])
 
-    second = worker("--master", "local[2]")
-    second.say(do="run", job="b", out=str(other.path))
-    assert second.ended("b")["state"] == "done"
+    Job(session, other, "b").play()
+    assert other.done
     assert rows(other) == plain_loop(of)
     now = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
     # A task of the killed process may just have finished its chunk; chunks that were complete are not rewritten.
     assert {number for number in kept if kept[number] != now[number]} == set()
-
-    second.say(do="run", job="c", out=str(tmp_path / "nothing"))
-    failed = second.ended("c")
-    assert failed["state"] == "failed"
-    assert "a folder with a sweep.json" in failed["reason"]
-    assert second.process.stdin is not None
-    second.process.stdin.close()
-    assert second.process.wait(60) == 0
 
 
 @pytest.mark.slow

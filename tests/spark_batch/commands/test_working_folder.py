@@ -30,11 +30,21 @@ def folder(tmp_path):
     assert not mark.exists()
 
 
-def test_server_sessions_and_sweeps_ignore_modules_in_the_working_folder(folder):
+@pytest.fixture
+def http(folder):
+    """A client of a server that was started in that folder."""
     env = ENV | {"RINGCAST_DATA": str(folder / "data")}
-    with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as http:
-        served.publish_and_pause(http, served.create(http))
-        assert served.sweep_to_its_end(http)["state"] == "done"
+    with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as client:
+        yield client
+
+
+def test_server_sessions_ignore_modules_in_the_working_folder(http):
+    served.publish_and_pause(http, served.create(http))
+
+
+@pytest.mark.long
+def test_server_sweeps_ignore_modules_in_the_working_folder(http):
+    assert served.sweep_to_its_end(http)["state"] == "done"
 
 
 def test_the_sweep_command_writes_its_results_and_refuses_a_used_output_folder(folder):

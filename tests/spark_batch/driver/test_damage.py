@@ -24,6 +24,8 @@ from tests.backend.jobs.test_sweeps import SCRIPT, job
 from tests.backend.support import serving, settings_for
 from tests.spark_batch import support
 
+pytestmark = pytest.mark.slow
+
 BASE = {
     "version": 1,
     "topology": {"kind": "line", "n": 3},
@@ -76,7 +78,6 @@ def as_released(first, end):
     return sink.getvalue().to_pybytes()
 
 
-@pytest.mark.slow
 def test_a_flipped_bit_in_a_chunk_is_detected_or_leaves_the_rows_unchanged(tmp_path):
     table = play_runs(SWEEP, 0, 2)
     data, unnoticed = to_parquet(table), 0
@@ -91,7 +92,6 @@ def test_a_flipped_bit_in_a_chunk_is_detected_or_leaves_the_rows_unchanged(tmp_p
     assert unnoticed <= 49, "only a change inside the checksum's own text may go unnoticed"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kind"), list(product([CHUNK, TABLE, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
 )
@@ -136,7 +136,6 @@ def test_read_sweep_needs_only_the_document_and_the_chunks(out, name):
     assert ringcast.read_sweep(out.path).rows["run"].tolist() == list(range(12))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "names", [(CHUNK,), (TABLE,), ("summary.json", "_done"), ("plan.json", "versions.json")], ids=" ".join
 )
@@ -160,7 +159,6 @@ def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch)
     assert (state["state"], CHUNK in state["reason"]) == ("failed", True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spans", "says"),
     [
@@ -239,7 +237,6 @@ def copy_from_other_sweep(out, tmp_path, number):
     out.chunk(number).write_bytes(to_parquet(play_runs(OTHER, *PLAN.chunk(number)), other.origin))
 
 
-@pytest.mark.slow
 def test_summary_files_copied_from_another_sweep_are_detected_and_replaced(session, intact, out, tmp_path):
     other = support.folder(tmp_path / "complete", OTHER)
     Job(session, other, "other").play()
@@ -263,7 +260,6 @@ def test_a_chunk_copied_from_another_sweep_is_reported_and_replaced(session, int
     assert contents(out) == contents(intact)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("copied", [0, 1, 2])
 @pytest.mark.parametrize("edit", [OTHER.plain, {"repetitions": 13}, {"metrics": ["delivery_ratio"]}])
 def test_an_edited_sweep_json_is_reported_and_no_file_is_deleted(session, out, tmp_path, edit, copied):

@@ -25,6 +25,7 @@ from tests.spark_batch.support import BASE, check_summary, folder, plain_loop, r
 def test_a_sweep_on_spark_gives_the_same_rows_as_a_plain_loop(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    """No other file has a fast test with Spark, so that only one process of pytest starts Java."""
     of = sweep()
     out = folder(tmp_path, of)
     progress: list[Progress] = []

@@ -29,6 +29,7 @@ def test_spark_jobs_are_sized_to_give_each_task_slot_two_chunks_within_the_memor
         assert 0 < count * size * chunk_bytes <= 256_000_000
 
 
+@pytest.mark.slow
 def test_a_blocked_chunk_does_not_delay_the_other_chunks(session):
     stored, all_others = [], threading.Event()
 
@@ -56,6 +57,7 @@ def test_upload_batches_read_their_source_tables_lazily(monkeypatch):
     assert found == [([0, 1, 2, 3, 4], 14), ([5, 6, 7, 8, 9], 14), ([10, 11, 12, 13, 14], 17), ([15, 16], 17)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("borrowed", [False, True])
 def test_tasks_give_the_same_rows_and_errors_with_and_without_spark_sql(session, borrowed):
     used = borrow(session.spark) if borrowed else session
@@ -65,6 +67,7 @@ def test_tasks_give_the_same_rows_and_errors_with_and_without_spark_sql(session,
     assert reason(failed.value) == "Python worker: ZeroDivisionError: division by zero"
 
 
+@pytest.mark.slow
 def test_python_workers_have_no_zip_archives_on_their_import_path(session):
     def archives(batches):
         yield pa.record_batch(

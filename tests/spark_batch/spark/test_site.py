@@ -25,7 +25,7 @@ from tests.spark_batch.support import command, folder, plain_loop, ringcast, row
 
 pytestmark = pytest.mark.slow
 
-SWEEP = sweep(repetitions=1, method="interpreted")
+SWEEP = sweep(repetitions=1, method="interpreted", metrics=["delivery_ratio"])
 WAITING = "waiting in the cluster's queue"
 ENV = {name: value for name, value in os.environ.items() if not name.startswith(("PYSPARK", "PYTHONSAFE"))}
 
@@ -93,6 +93,8 @@ def test_a_sweep_waits_in_the_clusters_queue_until_it_is_cancelled_or_a_worker_j
         assert out.plan() is None, "the plan depends on the slots"
         site.add_worker()
         assert worker.ended("b") == {"is": "ended", "job": "b", "state": "done", "reason": None}
+        worker.process.stdin.close()
+        assert worker.process.wait(60) == 0
     finally:
         worker.close()
     assert rows(out) == plain_loop(SWEEP)
@@ -108,6 +110,7 @@ def test_ctrl_c_stops_a_sweep_that_waits_in_the_clusters_queue(site, tmp_path):
     assert process.returncode == 130
 
 
+@pytest.mark.long
 def test_a_waiting_sweep_fails_if_the_spark_master_stops(tmp_path):
     with running_site(tmp_path / "site") as own:
         words = [*command(folder(tmp_path / "out", SWEEP)), "--master", own.master]
@@ -118,32 +121,31 @@ def test_a_waiting_sweep_fails_if_the_spark_master_stops(tmp_path):
     assert process.returncode == 2
 
 
-def test_spark_submit_options_and_spark_defaults_conf_override_our_defaults(site, tmp_path):
+def test_the_options_and_the_properties_file_of_spark_submit_override_our_defaults(site, tmp_path):
+    """The file takes the place of spark-defaults.conf. With a folder of settings, Java would ignore its class archive."""
     site.add_worker()
-    home, events = tmp_path / "spark", tmp_path / "events"
-    (home / "conf").mkdir(parents=True)
+    properties, events = tmp_path / "site.conf", tmp_path / "events"
     events.mkdir()
-    for name in ("bin", "jars", "python"):
-        (home / name).symlink_to(spark_home() / name)
     defaults = {
         "spark.eventLog.enabled": "true",
         "spark.eventLog.dir": events.as_uri(),
         "spark.eventLog.compress": "false",
         "spark.eventLog.rolling.enabled": "false",
         "spark.task.maxFailures": "7",
-        "spark.executor.defaultJavaOptions": "-XX:+UseParallelGC -XX:TieredStopAtLevel=1",
+        "spark.executor.defaultJavaOptions": java_options().replace("UseSerialGC", "UseParallelGC"),
     }
-    (home / "conf/spark-defaults.conf").write_text("".join(f"{k} {v}\n" for k, v in defaults.items()))
+    properties.write_text("".join(f"{k} {v}\n" for k, v in defaults.items()))
     least, _ = python_with(tmp_path / "venv", PACKAGES)  # what passes the check must be enough
     python = tmp_path / "python of the site"
     python.write_text(f'#!/bin/sh\ntouch "$0 was used"\nexec "{least}" "$@"\n')
     python.chmod(0o755)
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
-    words = [home / "bin/spark-submit", "--master", site.master, "--driver-java-options", java_options()]
+    words = [spark_home() / "bin/spark-submit", "--master", site.master, "--properties-file", properties]
+    words += ["--driver-java-options", java_options()]
     words += ["--conf", "spark.sql.shuffle.partitions=5", "--conf", f"spark.pyspark.python={python}"]
     words += ["--conf", f"spark.pyspark.driver.python={sys.executable}", "--total-executor-cores", "1"]
     words += [ringcast("cluster", "script").stdout.strip(), "sweep.json", "--out", "out"]
-    env = ENV | {"SPARK_HOME": str(home), "JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST}
+    env = ENV | {"SPARK_HOME": str(spark_home()), "JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST}
     env |= {"RINGCAST_MASTER": "local[1]"}
     done = subprocess.run(
         words, cwd=tmp_path, env=env, capture_output=True, text=True, check=False, timeout=900
@@ -161,6 +163,7 @@ def test_spark_submit_options_and_spark_defaults_conf_override_our_defaults(site
     assert "-XX:+UseSerialGC" not in used["spark.executor.extraJavaOptions"]
 
 
+@pytest.mark.long
 def test_a_script_under_spark_submit_can_run_a_sweep_without_creating_a_session(tmp_path):
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     shutil.copy(study.__file__, tmp_path)
@@ -203,6 +206,7 @@ json.dump([[row.asDict() for row in rows.collect()], totals], sys.stdout)
 """
 
 
+@pytest.mark.long
 def test_the_returned_data_frame_survives_the_loss_of_an_executor(site, tmp_path):
     site.add_worker()
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))

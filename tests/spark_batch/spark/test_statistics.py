@@ -16,6 +16,7 @@ from tests.known_rows import NAMES, ROWS, SWEEP, expected
 from tests.spark_batch.support import folder, sweep
 
 
+@pytest.mark.slow
 def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_recovered(session, tmp_path):
     out = folder(tmp_path, SWEEP)
     out.write_chunk(0, to_parquet(to_table(SWEEP, ROWS)))
@@ -58,6 +59,7 @@ def test_a_multi_part_summary_is_correct_even_if_spark_loses_the_uploaded_rows_o
     assert ([point["point"] for point in summary["points"]], summary["truncated"]) == ([0, 1, 2], True)
 
 
+@pytest.mark.slow
 def test_confidence_intervals_match_the_table_of_students_t_distribution(session):
     table = {2: 12.7062, 20: 2.0930, 31: 2.0423, 34: 2.0345, 61: 2.0003, 121: 1.9799}
     rows = [(run, n, None, float(run)) for n in (1, *table) for run in range(n)]
@@ -68,6 +70,7 @@ def test_confidence_intervals_match_the_table_of_students_t_distribution(session
     assert found == pytest.approx(table, abs=5e-5)
 
 
+@pytest.mark.slow
 def test_the_warm_up_query_computes_statistics_for_every_metric_of_the_sweep(session):
     small = sweep()
     rows = summaries.rehearse(session, small).to_pylist()

@@ -12,6 +12,7 @@ import pytest
 from spark_batch.spark.java import java_home, spark_home
 from tests.spark_batch.spark.ports import demands_secret
 from tests.spark_batch.spark.test_site import running_site
+from tests.spark_batch.support import plain_loop, sweep
 
 ENV = {name: x for name, x in os.environ.items() if not name.startswith(("SPARK", "PYSPARK", "PYTHONSAFE"))}
 LOOPBACK = {"127.0.0.1", "::ffff:127.0.0.1", "::1"}
@@ -20,6 +21,16 @@ TABLE = """
 import ringcast
 table = ringcast.sweep_nodes(base={"topology": {"kind": "line", "n": 2}, "protocol": "flooding", "duration_s": 1})
 spark = table.sparkSession
+"""
+SWEEP = sweep(axes=[], compare=None, repetitions=2, method="interpreted", metrics=["delivery_ratio"])
+SWEEPS = """
+import json, os, ringcast
+before = dict(os.environ)
+rows = ringcast.sweep("sweep.json")
+assert dict(os.environ) == before
+with open("rows.json", "w") as file:
+    json.dump([row.asDict() for row in rows.collect()], file)
+spark = rows.sparkSession
 """
 ACTIVE = """
 from pyspark.sql import SparkSession
@@ -47,7 +58,8 @@ def started(folder, script=TABLE, defaults="", command=(sys.executable,), **env)
     (folder / "conf").mkdir(exist_ok=True)
     (folder / "conf/spark-defaults.conf").write_text(defaults)
     (folder / "script.py").write_text(script + REPORT)
-    env = ENV | {"SPARK_CONF_DIR": str(folder / "conf")} | env
+    # Java starts sooner with these options, which do not appear in its command line.
+    env = ENV | {"SPARK_CONF_DIR": str(folder / "conf"), "JAVA_TOOL_OPTIONS": "-XX:TieredStopAtLevel=1"} | env
     done = subprocess.run(
         [*command, "script.py"], cwd=folder, env=env, capture_output=True, text=True, check=False
     )
@@ -63,7 +75,7 @@ def tuning(report):
 
 
 @pytest.mark.slow
-def test_a_new_session_has_sparks_defaults_and_a_ui_that_listens_only_on_loopback(tmp_path):
+def test_a_sweep_starts_a_session_with_sparks_defaults_and_a_ui_that_listens_only_on_loopback(tmp_path):
     """It is also the active session, and has the settings in SPARK_HOME and the archives on PYTHONPATH."""
     with zipfile.ZipFile(tmp_path / "deps.zip", "w") as archive:
         archive.writestr("mine.py", "def double(x): return 2 * x")
@@ -71,7 +83,12 @@ def test_a_new_session_has_sparks_defaults_and_a_ui_that_listens_only_on_loopbac
     (tmp_path / "conf/log4j2.properties.template").touch()
     path = os.pathsep.join(filter(None, [str(tmp_path / "deps.zip"), ENV.get("PYTHONPATH")]))
     env = {"SPARK_HOME": str(tmp_path), "SPARK_CONF_DIR": "", "PYTHONPATH": path}
-    report = started(tmp_path, TABLE + ACTIVE + IMPORTS, "spark.app.name mine", **env)
+    (tmp_path / "engine.py").write_text("raise SystemExit('workers must not import this engine')")
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    report = started(
+        tmp_path, SWEEPS + ACTIVE + IMPORTS, "spark.app.name mine", (sys.executable, "-P"), **env
+    )
+    assert json.loads((tmp_path / "rows.json").read_text()) == plain_loop(SWEEP)
     assert report["conf"]["spark.app.name"] == "mine"
     assert (report["conf"]["spark.authenticate"], report["conf"]["spark.ui.killEnabled"]) == ("true", "false")
     assert "log4j2.configurationFile" in report["options"]

@@ -35,6 +35,7 @@ def test_rows_are_read_from_an_output_folder_with_special_characters(session, co
     assert [row.asDict() for row in found] == plain_loop(SWEEP)
 
 
+@pytest.mark.slow
 def test_both_of_sparks_parsers_read_a_quoted_java_option_correctly(session):
     option, jvm = f"-XX:SharedArchiveFile=/{NAME}/a\\b", session.spark.sparkContext._jvm
     options = f"-Xa {java.quoted(option)} -Xb"
@@ -104,7 +105,7 @@ def test_a_sweep_runs_from_an_installation_path_with_special_characters(installa
     assert "WARN" not in done.stderr
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cluster_runs_from_an_installation_path_with_special_characters(installation):
     root, run = installation
     try:
