@@ -18,9 +18,13 @@ def pytest_generate_tests(metafunc):
     """Parametrise a test with each session host that its mark `hosts` names: "local", "processes" or both."""
     mark = metafunc.definition.get_closest_marker("hosts")
     if mark is not None and "processes" in metafunc.fixturenames:
-        # Where a test runs with both hosts, the run with processes repeats it at a higher cost.
-        repetition = [pytest.mark.slow] if "local" in mark.args else []
-        hosts = {"local": False, "processes": pytest.param(True, marks=repetition)}
+        hosts = {"local": False, "processes": True}
+        # Where a test runs with both hosts, one run repeats the other. The cheaper run is enough for a fast test, and
+        # the run with processes, as in `ringcast serve`, is enough for a slow test.
+        if len(mark.args) > 1 and metafunc.definition.get_closest_marker("slow"):
+            hosts["local"] = pytest.param(False, marks=pytest.mark.long)
+        elif len(mark.args) > 1:
+            hosts["processes"] = pytest.param(True, marks=pytest.mark.slow)
         metafunc.parametrize("processes", [hosts[name] for name in mark.args], ids=mark.args)
 
 

@@ -113,8 +113,9 @@ class Viewer:
 
     def __init__(self, url: str, token: str | None = None, *, hello: bool = True, **extra: Any) -> None:
         self._open = ExitStack()
+        # With a full queue, the client would not read the server's close frame, and `close` would wait for 10 s.
         self.ws: ClientConnection = self._open.enter_context(
-            connect(url, max_size=None, compression=None, **extra)
+            connect(url, max_size=None, max_queue=None, compression=None, **extra)
         )
         self.messages: list[Any] = []
         self.mirror = Mirror()

@@ -214,7 +214,7 @@ def exported_table(version: str, name: str) -> list[dict[str, str]]:
 def viewer_of(server: Serving, session: dict[str, Any]) -> Viewer:
     """Connect to a stored session as its owner, after its replay has ended."""
     get(server, f"sessions/{session['id']}/report")
-    return server.viewer({**session, "ws": f"/ws/{session['id']}"}, max_queue=None)
+    return server.viewer({**session, "ws": f"/ws/{session['id']}"})
 
 
 def plugin_files(folder: Path, name: str = "*") -> list[Path]:

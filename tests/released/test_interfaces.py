@@ -187,7 +187,7 @@ def test_the_tint_of_a_stored_session_keeps_its_values(server_of, version, name,
 def test_the_air_messages_of_a_playing_session_add_up_to_the_released_frames(server_of, version, name, then):
     server, scenario = server_of(version), frozen(version, f"scenarios/{name}.json")
     session = server.create({"scenario": scenario, "play": False})
-    with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False, max_queue=None) as viewer:
+    with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False) as viewer:
         viewer.send(type="hello", v=1, token=session["token"], air=True)
         viewer.until("welcome")
         viewer.send(type="speed", value=50)
@@ -228,7 +228,7 @@ def test_the_released_debugging_requests_give_the_same_results(server_of, versio
         viewer.send(ref=1, **message)
         assert kind(answer := viewer.until(lambda m: kind(m) in ("done", "error"))) == "done", answer
 
-    with server.viewer(session, max_queue=None) as viewer:
+    with server.viewer(session) as viewer:
         ask(type="find", sends="PUB", node="c")
         call, flights = state("/step")["calls"][0], state("/in-flight?message=PUB&node=d&offset=0")
         delay = {"do": "delay-message", "from": "c", "to": "d", "message": "PUB", "by_s": 3}

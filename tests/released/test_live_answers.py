@@ -24,9 +24,7 @@ class Client:
 
     @contextmanager
     def _visit(self, session, *, owner=True, **hello):
-        with Viewer(
-            f"ws://127.0.0.1:{self._server.port}{session['ws']}", hello=False, max_queue=None
-        ) as viewer:
+        with Viewer(f"ws://127.0.0.1:{self._server.port}{session['ws']}", hello=False) as viewer:
             viewer.send(type="hello", v=1, token=session["token"] if owner else None, **hello)
             viewer.until("welcome")
             yield viewer

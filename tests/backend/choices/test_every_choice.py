@@ -32,6 +32,10 @@ SAMPLE = (
     "file without positions",
 )
 """A built-in network, a generated network, and every kind of network that a user brings."""
+SAMPLE_FOR_COMBINATIONS = ("bremen", "Line", "drawn", *SAMPLE[3:])
+"""The same kinds, with smaller networks."""
+SAMPLE_OF_EXAMPLES = ("first-visit", "psvr-walk", "hash-brokers", "shen-loss", "out-of-reach")
+"""The default example, and examples with mobility, other protocols, loss and faults."""
 
 
 @pytest.fixture(scope="module")
@@ -74,6 +78,7 @@ def test_the_802_15_4_radio_on_a_mesh_without_positions_is_refused_with_a_workin
     assert delivered(document, 100) > 0.7
 
 
+@pytest.mark.slow
 def test_ieee_802_15_4_keeps_a_random_network_with_a_written_side_connected_or_warns_of_partitions(user):
     before = {**PLAIN, "topology": NETWORKS["Random geometric"] | {"side_m": 1000}}
     proposal, document = user.choose(before, "radio", STANDARD)
@@ -104,6 +109,7 @@ def test_settings_that_partition_the_network_give_a_warning(change, words):
     assert words in warning
 
 
+@pytest.mark.slow
 def test_a_disconnected_random_network_is_refused_with_the_offer_of_a_higher_mean_degree(user):
     proposal, document = user.choose(PLAIN, "network", {"kind": "gnp", "n": 60, "mean_degree": 1})
     assert proposal.way_out.label == "Start with 10 links per node"
@@ -127,7 +133,7 @@ def test_the_setup_panel_routes_name_an_invalid_field_and_list_the_unavailable_r
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("network", [long_unless(name != "iotlab-grenoble", name) for name in NETWORKS])
+@pytest.mark.parametrize("network", [long_unless(name in SAMPLE_FOR_COMBINATIONS, name) for name in NETWORKS])
 def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_a_suggested_fix(
     user, network
 ):
@@ -174,7 +180,7 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("example", EXAMPLES)
+@pytest.mark.parametrize("example", [long_unless(name in SAMPLE_OF_EXAMPLES, name) for name in EXAMPLES])
 def test_every_example_still_starts_after_the_user_changes_one_part_of_its_setup(user, example):
     """A protocol in a comparison gets the same document, without the actions that it does not support."""
     before = EXAMPLES[example]
@@ -194,7 +200,7 @@ def test_every_example_still_starts_after_the_user_changes_one_part_of_its_setup
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["Ideal", "As measured", "IEEE 802.15.4"])
-@pytest.mark.parametrize("name", ["psvr2", "hash", "aodv"])
+@pytest.mark.parametrize("name", [long_unless(name == "hash", name) for name in ("psvr2", "hash", "aodv")])
 def test_every_network_is_still_selectable_after_a_radio_and_a_protocol_were_selected(user, radio, name):
     before = {**PLAIN, "topology": NETWORKS["file with qualities"] if radio == "As measured" else SMALL}
     before = user.choose(user.choose(before, "radio", RADIOS[radio])[1], "protocol", name)[1]

@@ -21,7 +21,7 @@ LONGEST_S = 50
 """The root's failure takes longest. At the speed of the introduction, this is a wait of ten seconds."""
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_psvr_heals_after_every_single_fault_and_then_reaches_all_working_subscribers() -> None:
     assert len(FAULTS) == 17 + 25
     for fault in FAULTS:

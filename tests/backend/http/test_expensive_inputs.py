@@ -3,10 +3,12 @@
 import json
 import os
 import re
+import select
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager, suppress
+from http.client import HTTPConnection
 from pathlib import Path
 
 import httpx2
@@ -36,7 +38,7 @@ sys.exit(main())
 """
 """`ringcast serve` under caps on memory and time, with a batch process that needs no Spark."""
 SETTINGS = {
-    "WORK_S": "2",
+    "WORK_S": "1.5",
     "SESSION_MB": "600",
     "CREATE_BURST": "1000",
     "PARK_S": "2",
@@ -109,6 +111,22 @@ def _send(client, method, url, body):
     return None
 
 
+@contextmanager
+def _flood(client):
+    """Send as many endless requests as there are workers, and abandon those that are unanswered after the block.
+
+    Yield a function that returns the connections that have an answer.
+    """
+    with ExitStack() as stack:
+        address, body = client.base_url.netloc.decode(), json.dumps(ENDLESS_CHECK)
+        headers = {name: client.headers[name] for name in ("X-Forwarded-For", "Content-Type")}
+        headers["Cookie"] = "; ".join(f"{name}={value}" for name, value in client.cookies.items())
+        flood = [stack.enter_context(closing(HTTPConnection(address))) for _ in range(IN_ALL)]
+        for connection in flood:
+            connection.request("POST", "/api/sweeps/estimate", body, headers)
+        yield lambda: [x for x in flood if select.select([x.sock], [], [], 0)[0]]
+
+
 def _inputs():
     return inputs(lessons.titles()[0].name, lessons.exercise_titles()[0].name)
 
@@ -167,15 +185,13 @@ def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_vi
             assert _megabytes(pid, "VmHWM") < idle_mb + 100, "many large bodies at once"
 
             # The other visitor is also answered while one visitor sends as many requests as there are workers.
-            with ThreadPoolExecutor(IN_ALL) as pool:
-                flood = [
-                    pool.submit(heavy.post, "/api/sweeps/estimate", json=ENDLESS_CHECK) for _ in range(IN_ALL)
-                ]
-                wait_for(lambda: any(request.done() for request in flood), "a check to be ended", PATIENCE_S)
+            with _flood(heavy) as answered:
+                wait_for(answered, "a check to be ended", PATIENCE_S)
                 _check_form(other)
-                assert not all(request.done() for request in flood)
+                assert len(answered()) < IN_ALL
                 assert kind(viewer.command(1_000, do="fail-node", node="1")) == "done"
                 _finished_sweep(other, "of the other visitor")
-            assert all("2 s of CPU time" in request.result().json()["error"]["message"] for request in flood)
+                for connection in answered():
+                    assert "1.5 s of CPU time" in json.load(connection.getresponse())["error"]["message"]
         _check_form(heavy)
         assert _megabytes(pid, "VmHWM") < idle_mb + 100

@@ -42,43 +42,44 @@ def stranger(server: Serving) -> Iterator[Callable[..., Viewer]]:
 def said(viewer: Viewer, code: int) -> str:
     """Assert that the server closes the connection with `bye` and this code, and return the text of the `bye`."""
     bye, closed = viewer.until_closed()
-    assert closed == code
+    assert closed == code, bye
     assert bye is not None
     assert bye["code"] == code
     assert bye["message"]
     return str(bye["message"])
 
 
+INVALID_FIRST_MESSAGES = [
+    (b"binary", Close.UNSUPPORTED),
+    ("not json", Close.NO_HELLO),
+    ("", Close.NO_HELLO),
+    ("{}", Close.NO_HELLO),
+    ("null", Close.NO_HELLO),
+    ('{"type": "play"}', Close.NO_HELLO),
+    ('{"type": "hello"}', Close.NO_HELLO),
+    ('{"type": "hello", "v": 1, "token": 7}', Close.NO_HELLO),
+    ('{"type": "hello", "v": 1, "token": "' + "x" * 300 + '"}', Close.NO_HELLO),
+    ('{"type": "hello", "v": 2, "token": null}', Close.VERSION),
+    ('{"type": "hello", "v": 2, "token": null, "new": true}', Close.VERSION),
+    ('{"type": "hello", "v": "newest"}', Close.VERSION),
+    ('{"type": "hello", "v": 1, "token": "wrong"}', Close.TOKEN),
+    ('{"type": "hello", "v": 1, "token": ""}', Close.TOKEN),
+    ('{"type": "hello", "v": 1, "token": "\\ud800"}', Close.NO_HELLO),
+    ("[" * 50_000, Close.NO_HELLO),
+    ("x" * 70_000, Close.TOO_BIG),
+    ("é" * 40_000, Close.TOO_BIG),
+]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("data", "code"),
-    [
-        (b"binary", Close.UNSUPPORTED),
-        ("not json", Close.NO_HELLO),
-        ("", Close.NO_HELLO),
-        ("{}", Close.NO_HELLO),
-        ("null", Close.NO_HELLO),
-        ('{"type": "play"}', Close.NO_HELLO),
-        ('{"type": "hello"}', Close.NO_HELLO),
-        ('{"type": "hello", "v": 1, "token": 7}', Close.NO_HELLO),
-        ('{"type": "hello", "v": 1, "token": "' + "x" * 300 + '"}', Close.NO_HELLO),
-        ('{"type": "hello", "v": 2, "token": null}', Close.VERSION),
-        ('{"type": "hello", "v": 2, "token": null, "new": true}', Close.VERSION),
-        ('{"type": "hello", "v": "newest"}', Close.VERSION),
-        ('{"type": "hello", "v": 1, "token": "wrong"}', Close.TOKEN),
-        ('{"type": "hello", "v": 1, "token": ""}', Close.TOKEN),
-        ('{"type": "hello", "v": 1, "token": "\\ud800"}', Close.NO_HELLO),
-        ("[" * 50_000, Close.NO_HELLO),
-        ("x" * 70_000, Close.TOO_BIG),
-        ("é" * 40_000, Close.TOO_BIG),
-    ],
-)
 def test_an_invalid_first_message_closes_the_socket_with_the_matching_code(
-    stranger: Callable[..., Viewer], data: str | bytes, code: int
+    server: Serving, stranger: Callable[..., Viewer]
 ) -> None:
-    viewer = stranger()
-    viewer.ws.send(data)
-    said(viewer, code)
+    path = server.create()["ws"]
+    for data, code in INVALID_FIRST_MESSAGES:
+        viewer = stranger(path)
+        viewer.ws.send(data)
+        said(viewer, code)
 
 
 def test_a_socket_for_an_unknown_session_is_closed_with_a_reason(stranger: Callable[..., Viewer]) -> None:
@@ -103,38 +104,36 @@ def test_a_message_far_beyond_the_size_limit_closes_the_socket(stranger: Callabl
     assert code == Close.TOO_BIG
 
 
+INVALID_MESSAGES = [
+    ("not json", "message"),
+    ("[]", "message"),
+    ('{"type": "dance"}', "type"),
+    ('{"type": 7}', "type"),
+    ("{}", "type"),
+    ('{"type": "speed"}', "value"),
+    ('{"type": "speed", "value": 1, "more": 2}', "more"),
+    ('{"type": "speed", "value": NaN}', "value"),
+    ('{"type": "step", "what": "back"}', "what"),
+    ('{"type": "command", "ref": 3}', "event"),
+    ('{"type": "command", "ref": -3, "event": {}}', "ref"),
+    ('{"type": "command", "ref": "x", "event": {}}', "ref"),
+    ('{"type": "command", "ref": 3, "event": 5}', "event"),
+    ('{"type": "select", "node": 5}', "node"),
+    ('{"type": "show", "messages": "PUB"}', "messages"),
+    ('{"type": "hello", "v": 1}', "type"),
+]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("text", "path"),
-    [
-        ("not json", "message"),
-        ("[]", "message"),
-        ('{"type": "dance"}', "type"),
-        ('{"type": 7}', "type"),
-        ("{}", "type"),
-        ('{"type": "speed"}', "value"),
-        ('{"type": "speed", "value": 1, "more": 2}', "more"),
-        ('{"type": "speed", "value": NaN}', "value"),
-        ('{"type": "step", "what": "back"}', "what"),
-        ('{"type": "command", "ref": 3}', "event"),
-        ('{"type": "command", "ref": -3, "event": {}}', "ref"),
-        ('{"type": "command", "ref": "x", "event": {}}', "ref"),
-        ('{"type": "command", "ref": 3, "event": 5}', "event"),
-        ('{"type": "select", "node": 5}', "node"),
-        ('{"type": "show", "messages": "PUB"}', "messages"),
-        ('{"type": "hello", "v": 1}', "type"),
-    ],
-)
-def test_an_invalid_message_gets_an_error_and_the_connection_stays_usable(
-    server: Serving, text: str, path: str
-) -> None:
+def test_an_invalid_message_gets_an_error_and_the_connection_stays_usable(server: Serving) -> None:
     with server.viewer(server.create()) as viewer:
-        viewer.ws.send(text)
-        error = viewer.until("error")
-        assert error["path"] == path, error
-        assert error["message"]
-        assert error["allowed"]
-        assert kind(viewer.command(4, do="fail-node", node="1")) == "done"
+        for ref, (text, path) in enumerate(INVALID_MESSAGES, 100):
+            viewer.ws.send(text)
+            error = viewer.until("error")
+            assert error["path"] == path, (text, error)
+            assert error["message"]
+            assert error["allowed"]
+            assert kind(viewer.command(ref, do="restore-all")) == "done", text
 
 
 def test_the_error_for_a_refused_command_repeats_its_request_id(server: Serving) -> None:

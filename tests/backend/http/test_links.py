@@ -78,6 +78,7 @@ def test_a_share_link_made_before_pending_events_have_run_has_the_digest_of_a_re
     assert link["digest"] == replay.digest
 
 
+@pytest.mark.slow
 def test_a_share_link_to_a_chosen_time_starts_playback_three_seconds_before_that_time(
     server: Serving,
 ) -> None:

@@ -11,7 +11,7 @@ from tests.backend import mutated_documents
 from tests.backend.support import PATIENCE_S, Serving
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_randomly_mutated_scenarios_do_not_disturb_another_session(
     own_server: Callable[..., Serving],
 ) -> None:

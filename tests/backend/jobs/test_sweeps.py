@@ -52,6 +52,13 @@ def scripted(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     return begin
 
 
+@pytest.fixture
+def never_running(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Replace the batch process by a process that loads nothing and never gets ready, so that sweeps stay queued."""
+    command = [sys.executable, "-S", "-c", "import sys; sys.stdin.readline()"]
+    monkeypatch.setattr(worker_process, "command_of", lambda: command)
+
+
 def post(server: Serving, name: str = "", status: int = 201, **changes: Any) -> dict[str, Any]:
     """Submit a test sweep with these changes, check the response's status, and return its JSON body."""
     response = server.http.post("/api/sweeps", json=sweep(name, **changes))
@@ -190,6 +197,7 @@ def test_a_cancelled_sweep_keeps_its_finished_runs_and_resumes_after_them(
     assert server.http.post(f"/api/sweeps/{id}/resume").json()["state"] == "done"
 
 
+@pytest.mark.usefixtures("never_running")
 def test_the_cookie_that_owns_sweeps_is_hidden_from_scripts_and_other_sites(own_server) -> None:
     cookie = own_server().http.post("/api/sweeps", json=sweep()).headers["set-cookie"].lower()
     assert "httponly" in cookie
@@ -426,6 +434,7 @@ def test_deleting_a_running_or_finished_sweep_removes_its_results(own_server: Ca
     assert post(server)["state"] == "queued", "it may come again"
 
 
+@pytest.mark.usefixtures("never_running")
 def test_a_name_with_control_characters_is_kept_in_the_document_but_not_shown(own_server) -> None:
     server = own_server()
     job = post(server, "a\u202eb\x1b")
@@ -433,6 +442,7 @@ def test_a_name_with_control_characters_is_kept_in_the_document_but_not_shown(ow
     assert server.http.get(f"/api/sweeps/{job['id']}/document").json()["name"] == "a\u202eb\x1b"
 
 
+@pytest.mark.usefixtures("never_running")
 def test_a_sweep_that_cannot_be_deleted_stays_listed(own_server, monkeypatch) -> None:
     def read_only(*_: object) -> None:
         raise OSError("read-only file system")

@@ -222,7 +222,11 @@ AT_LIMITS = {
     ),
 }  # fmt: skip
 """These answers fail only after all random cases, and the declared style has tests of the same limits."""
-SAMPLE = {*WRONG, "is cleared at 1,000"} - {"never clears a flag", "remembers channels"}
+SAMPLE = {*WRONG, "is cleared at 1,000"} - {
+    "never clears a flag",
+    "remembers channels",
+    "remembers one number",
+}
 
 
 @pytest.mark.slow

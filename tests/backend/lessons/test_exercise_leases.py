@@ -51,13 +51,8 @@ WRONG = {
     "publications extend what a table cancels": ("The check blocked your renewals", *SENDING_RENEWS, *BITS[:6],
         "    st.routes.behind[v][m.channel][j] = 3\n", BITS[7] + "\n"),
 }  # fmt: skip
-SIMILAR = (
-    "a publication extends the route back",
-    "a renewal extends all slots",
-    "a sent renewal extends the route",
-    "channels share a lease",
-)
-"""Each of these wrong answers extends a route for the same reason as another answer."""
+SAMPLE = ("a renewal returns to its sender", "publications extend what a table cancels")
+"""Each other wrong answer fails for the same reason as one of these, or as `SENDING_RENEWS`."""
 RIGHT = {
     "a lease of six periods": ('", 0, 3)', '", 0, 6)', "[j] = 3", "[j] = 6"),
     "only routes in the tree count down": counts_down_if("is_tree(st, v, j)"),
@@ -85,7 +80,7 @@ def test_an_answer_whose_publications_extend_leases_gets_a_counterexample():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in WRONG])
+@pytest.mark.parametrize("title", [long_unless(title in SAMPLE, title) for title in WRONG])
 def test_the_grader_fails_an_answer_whose_routes_persist_after_subscription_renewals_stop(title):
     words, *edits = WRONG[title]
     report = judged(LEASES, code(LEASES, "solution", *edits), cases=1)
@@ -93,7 +88,7 @@ def test_the_grader_fails_an_answer_whose_routes_persist_after_subscription_rene
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("edits", RIGHT.values(), ids=RIGHT)
-def test_an_alternative_correct_lease_implementation_passes(edits):
-    report = judged(LEASES, code(LEASES, "solution", *edits), cases=1)
+@pytest.mark.parametrize("title", [long_unless(title == "a lease of six periods", title) for title in RIGHT])
+def test_an_alternative_correct_lease_implementation_passes(title):
+    report = judged(LEASES, code(LEASES, "solution", *RIGHT[title]), cases=1)
     assert report.outcome == "passed", report.sentence

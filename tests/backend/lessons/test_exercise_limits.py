@@ -7,7 +7,6 @@ from engine.check.search import Checker
 from engine.check.stated_limits import channel_names
 from tests.backend.lessons.test_exercises import (
     AT,
-    COUNT_DOWN,
     FLOOD,
     LEASES,
     NOTE,
@@ -17,6 +16,7 @@ from tests.backend.lessons.test_exercises import (
     judged,
     registered,
 )
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 POSITIVE = "if st.routes.behind[v][c][j] > 0:"
@@ -94,10 +94,9 @@ PASSES = "passes 1 of 1 cases"
         ((ONCE, "256", "4097"), "4,097 entries, but this exercise allows at most 4,096"),
         (GROWS_IN_HELPER, "is declared with 256 entries, but has grown to"),
         (stuck_at(4, 4), "A fault wrote 4 into every entry of st.routes.behind"),
-        (stuck_at(7, 15), "A fault wrote 7 into every entry"),
-        ((LEASES, '", 0, 3)', '", 0, 15)'), PASSES),
+        pytest.param(stuck_at(7, 15), "A fault wrote 7 into every entry", marks=pytest.mark.long),
+        pytest.param((LEASES, '", 0, 3)', '", 0, 15)'), PASSES, marks=pytest.mark.long),
         ((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z"),
-        ((LEASES, COUNT_DOWN, ""), "A stale route does not end"),
     ],
 )
 def test_an_answer_passes_if_it_just_meets_a_limit_of_the_exercise_and_fails_if_it_just_misses_it(
@@ -124,12 +123,14 @@ BEYOND_REACH = {
     "renewals for seven channels": (LEASES, "range(st.env.channels)", "range(7)"),
     "renewals to 22 neighbours": (LEASES, "if is_tree(st, v, j) and is_w", "if j < 22 and is_tree(st, v, j) and is_w"),
 }  # fmt: skip
+SIMILAR = ("22 positions", "the ring on four channels", "routes of 20 hops", "renewals to 22 neighbours")
+"""The answers to the flooding exercises meet the same limits."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("answer", BEYOND_REACH.values(), ids=BEYOND_REACH)
-def test_the_checker_fails_an_answer_that_works_only_below_the_network_size_that_the_exercise_sets(answer):
-    name, *edits = answer
+@pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in BEYOND_REACH])
+def test_the_checker_fails_an_answer_that_works_only_below_the_network_size_that_the_exercise_sets(title):
+    name, *edits = BEYOND_REACH[title]
     task = lessons.exercise(name).task
     checker = Checker(registered(code(name, "solution", *edits)), task.promises, task.params, task.times)
     channels = channel_names(checker.spec, task.params)

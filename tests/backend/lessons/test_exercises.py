@@ -153,8 +153,9 @@ def test_the_starting_code_of_the_lease_exercise_passes_if_no_faults_are_injecte
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", [long_unless(name in (RULE, LEASES), name) for name in NAMES])
 def test_the_reference_solution_of_each_exercise_passes(name):
+    """The flooding exercises have classes as their solutions, which test_exercise_classes.py grades."""
     report, task = graded_in_full(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
     assert {goal.state for goal in report.goals} == {"passed"}
@@ -241,7 +242,7 @@ OTHER_SOLUTIONS = {
     ),
 }  # fmt: skip
 SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "no hellos")
-"""A right answer goes through every case of the check, so `./test all` grades only these in full."""
+"""A right answer goes through every case of the check, so CI grades only these in full."""
 
 
 @pytest.mark.slow
@@ -255,17 +256,14 @@ def test_an_alternative_correct_answer_passes(title):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "title",
-    ["a wait before passing on", "distances along the ring", "leases on a stopwatch", "leases as times"],
-)
+@pytest.mark.parametrize("title", ["a wait before passing on", "leases on a stopwatch"])
 def test_a_correct_answer_with_different_timers_or_state_passes_five_random_test_cases(title):
     answer = OTHER_SOLUTIONS[title]
     report = judged(answer[0], code(*answer), cases=5)
     assert report.outcome == "passed", report.sentence
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_lease_solution_passes_with_a_renamed_publication_field():
     assert judged(LEASES, code(LEASES, "solution", *RENAMED), cases=2).outcome == "passed"
 
@@ -460,12 +458,19 @@ WRONG = {
 
 
 GOAL_OF = {OVER: "budget", STALE: "leases", "not leases": "leases"}
-LONG_TO_SHRINK = "drops duplicates when they arrive"
-"""Its message storm takes long to simulate. Other wrong answers cause storms on smaller networks."""
+SIMILAR = {
+    "drops duplicates when they arrive", "forgets a publication too soon", "never clears a flag", "remembers channels",
+    "corrects only the beginning of a part", "forgets that the ring wraps round", "sends only one copy",
+    "never forgets, and has another name for the number", "never forgets, and hides its routes from corruption",
+    "calls its table a publication", "clears its routes once, when the scenario needs it",
+    "cancels routes with a message", "calls its publications something else, and sends them into every branch",
+    "one message for each neighbour",
+}  # fmt: skip
+"""These wrong answers take long to grade, and another answer fails for the same reason."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", [long_unless(title != LONG_TO_SHRINK, title) for title in WRONG])
+@pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in WRONG])
 def test_a_wrong_answer_fails_with_a_message_that_gives_the_reason(title):
     words, name, *rest = WRONG[title]
     report = graded(name, code(name, *rest))
@@ -530,7 +535,7 @@ def test_the_grader_shrinks_a_failure_on_a_long_route():
 
 @pytest.mark.slow
 def test_an_answer_whose_routes_never_expire_fails_the_lease_exercise():
-    report = judged(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS), cases=1)
+    report = graded(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS))
     assert (report.outcome, report.sentence[:26]) == ("failed", "The routes are not leases.")
 
 
@@ -542,7 +547,7 @@ def test_an_answers_own_state_checking_function_does_not_affect_its_grade():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [RULE, LEASES])
+@pytest.mark.parametrize("name", [RULE, pytest.param(LEASES, marks=pytest.mark.long)])
 def test_flooding_without_hellos_exceeds_the_message_budget_of_the_ring_and_lease_exercises(name):
     text = code(ONCE, "solution", "(NEIGHBOURHOOD, SUB", "(SUB")
     assert judged(name, text, cases=1).outcome == "over budget"

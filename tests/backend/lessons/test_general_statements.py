@@ -200,7 +200,7 @@ def cuts(lease_s, forget_s):
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_8_over_20_fault_moments_shorter_timers_shorten_only_the_last_step_and_double_the_subs():
     long, short, only_lease = cuts(8, 24), cuts(4, 12), cuts(4, 24)
     means = [round(mean(sum(cut.steps_s) for cut in each)) for each in (long, short, only_lease)]
@@ -317,7 +317,7 @@ def test_lesson_14_its_outcomes_hold_for_most_seeds_and_only_one_node_solves_its
     assert [v for v in "ACDEFGHJKL" if not left_out(managed_flood(event(2, "fail-node", v)))] == ["F"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_14_silence_halves_the_transmissions_in_random_networks_and_saves_more_in_denser_networks():
     def sends(side_m, routers):
         topology = {"kind": "geometric", "n": 20, "mean_degree": 6, "side_m": side_m}

@@ -58,7 +58,7 @@ def test_lesson_14_describes_the_frames_of_its_steps():
     assert list(frames_by_sender(*of_step("staying-silent", 2)))[:2] == ["P", "B"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_14_most_repetitions_are_useless_and_a_router_goes_first_in_other_layouts():
     shares = []
     for seed in range(20):
@@ -84,7 +84,7 @@ def test_lesson_15_describes_the_frames_of_its_steps():
     assert abs(first["dbm"] - second["dbm"]) < 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_15_distances_predict_turns_collisions_and_capture_in_other_layouts():
     outcomes = []
     for seed in range(600):

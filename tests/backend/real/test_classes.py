@@ -220,7 +220,10 @@ def from_file(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("from_file")
-@pytest.mark.parametrize(("name", "sent"), [("pinging-flood", "FLOOD"), ("pinging-batcher", "BATCH")])
+@pytest.mark.parametrize(
+    ("name", "sent"),
+    [pytest.param("pinging-flood", "FLOOD", marks=pytest.mark.long), ("pinging-batcher", "BATCH")],
+)
 def test_real_node_processes_report_the_same_counts_as_the_simulator(name, sent):
     scenario = load_scenario(on_a_line(publications=0, protocol={"name": name}, duration_s=120))
     publish = {"do": "publish", "node": "0", "channel": "a"}

@@ -102,6 +102,7 @@ def test_a_node_warns_if_it_publishes_and_stops_without_neighbours(publishes, ca
     assert ("messages are lost" in caplog.text) == publishes
 
 
+@pytest.mark.slow
 def test_a_stopping_publisher_waits_until_a_subscriber_confirms(monkeypatch, caplog):
     monkeypatch.setattr("backend.real.node.ROUTES_S", 0.0)
 
@@ -340,8 +341,19 @@ def test_ctrl_c_ends_a_testbed_with_a_report_of_the_elapsed_time(tmp_path):
     assert re.search(r"delivered +\d of 1 +\d of 1\n", said)
 
 
+IMPATIENT = """
+import sys
+from ringcast.cli import interruption, main
+interruption.STUCK_S, sys.argv[0] = 1, "ringcast"
+sys.exit(main())
+"""
+"""The `ringcast` command, which waits only a second for work that is stuck."""
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("stop", [signal.SIGTERM, signal.SIGHUP, signal.SIGKILL])
+@pytest.mark.parametrize(
+    "stop", [signal.SIGTERM, pytest.param(signal.SIGHUP, marks=pytest.mark.long), signal.SIGKILL]
+)
 def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, tmp_path):
     # The rule hangs only in a node's process, and never releases the interpreter's lock.
     hang = """
@@ -352,7 +364,17 @@ def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, 
 """
     (tmp_path / "mine.py").write_text(template("mine").text.replace("node v publishes\n", hang))
     events = [{"t": 0.1, "do": "publish", "node": "0", "channel": "news"}]
-    command = [*RINGCAST, "testbed", "-", "--until", "100", "--plugin", str(tmp_path / "mine.py")]
+    command = [
+        sys.executable,
+        "-c",
+        IMPATIENT,
+        "testbed",
+        "-",
+        "--until",
+        "100",
+        "--plugin",
+        tmp_path / "mine.py",
+    ]
     previous = signal.signal(signal.SIGHUP, signal.SIG_DFL)  # the testbed would inherit the setting of nohup
     with subprocess.Popen(command, **PIPES) as process:
         signal.signal(signal.SIGHUP, previous)

@@ -322,7 +322,7 @@ def test_heavy_traffic_of_correct_code_is_not_reported_as_a_message_storm(sandbo
 @pytest.mark.parametrize(
     "name",
     [
-        long_unless(name in ("flooding", "psvr2", "source-trees", "mft", "aodv"), name)
+        long_unless(name in ("flooding", "psvr2", "aodv"), name)
         for name, spec in registry.BUILT_IN.items()
         if "publish" in spec.services
     ],

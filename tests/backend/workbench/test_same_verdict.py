@@ -7,10 +7,8 @@ import pytest
 from backend import lessons
 from ringcast.cli import main
 from tests.backend.lessons.test_exercises import (
-    LONG_TO_SHRINK,
     NAMES,
     OTHER_SOLUTIONS,
-    STALE,
     WRONG,
     code,
     graded,
@@ -23,20 +21,13 @@ ANSWERS = {
     **OTHER_SOLUTIONS,
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
-LONG = {
-    *(OTHER_SOLUTIONS.keys() - {"a draft before the answer"}),
-    *(title for title, answer in WRONG.items() if answer[0] in (STALE, "not leases")),
-    *(LONG_TO_SHRINK, "never clears a flag", "remembers channels", "corrects only the beginning of a part"),
-    *("solution of mend-the-rule", "solution of write-flooding", "forgets a publication too soon"),
-    *("sends into every branch", "calls its publications something else, and sends them into every branch"),
-    *(
-        "remembers sixteen numbers",
-        "sends only one copy",
-        "forgets that the ring wraps round",
-        "a lower hop limit",
-    ),
-} - {"renews, but never forgets", "repeats its whole table"}
-"""These answers take long to grade, and another answer gets the same kind of report."""
+SAMPLE = {
+    *(f"start of {name}" for name in NAMES),
+    *("a draft before the answer", "sends into every branch", "never ends a loop", "asks the neighbour"),
+    *("shares its memory", "puts a wrong protocol last", "takes for ever to settle", "promises nothing"),
+    *("declares its routes as inputs", "takes no subscriptions"),
+}
+"""An answer for each kind of report, and the answers that depend on how the code is loaded."""
 
 
 def in_editor(sandbox, exercise, text):
@@ -45,7 +36,7 @@ def in_editor(sandbox, exercise, text):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", [long_unless(title not in LONG, title) for title in ANSWERS])
+@pytest.mark.parametrize("title", [long_unless(title in SAMPLE, title) for title in ANSWERS])
 def test_the_editor_and_the_cli_grader_give_the_same_report_on_a_declarative_answer(sandbox, title):
     name, text = ANSWERS[title][0], code(*ANSWERS[title])
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")

@@ -106,25 +106,19 @@ def test_a_killed_server_loses_no_confirmed_command_and_little_virtual_time(
 
 
 @pytest.mark.slow
-def test_sigterm_to_the_whole_process_group_logs_no_error(start: Callable[..., Process]) -> None:
-    server = start("setsid")
-    session = server.create()
-    with server.viewer(session) as viewer:
-        viewer.until("welcome")
-        os.killpg(server.process.pid, signal.SIGTERM)
-        server.process.wait(60)
-    assert server.log.read_text() == ""
-
-
-@pytest.mark.slow
-def test_a_second_server_on_a_data_folder_exits_and_names_the_first_server(
+def test_a_second_server_on_a_data_folder_names_the_first_server_which_logs_no_error_at_a_sigterm_to_its_group(
     start: Callable[..., Process], tmp_path: Path
 ) -> None:
-    first = start()
+    first = start("setsid")
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
     second = subprocess.run(SERVE, env=env, capture_output=True, text=True, timeout=60, check=False)
     assert second.returncode == 2
     assert f"a server at http://127.0.0.1:{first.port} uses this folder" in second.stderr
+    with first.viewer(first.create()) as viewer:
+        viewer.until("welcome")
+        os.killpg(first.process.pid, signal.SIGTERM)
+        first.process.wait(60)
+    assert first.log.read_text() == ""
 
 
 @pytest.mark.slow

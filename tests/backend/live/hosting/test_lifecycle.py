@@ -21,6 +21,12 @@ from tests.backend.support import PATIENCE_S, Serving, Viewer, kind, scenario, s
 pytestmark = pytest.mark.hosts("local", "processes")
 
 
+@pytest.fixture(autouse=True)
+def frequent_housekeeping(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let the servers in this process park a session soon after it is due."""
+    monkeypatch.setattr("backend.live.hosting.session_host.JANITOR_S", 0.1)
+
+
 def play_a_while(server: Serving, session: dict[str, Any]) -> dict[str, Any]:
     """Run the session past 20 s with two commands, pause it, and return its `run` message."""
     with server.viewer(session) as viewer:

@@ -21,7 +21,7 @@ pytestmark = pytest.mark.hosts("local", "processes")
 
 def play_to(viewer: Viewer, t: float) -> dict[str, Any]:
     """Run to time t, and return the `run` message of the paused run."""
-    viewer.send(type="speed", value=50)
+    viewer.send(type="speed", value=100)
     viewer.send(type="until", what="time", t=t)
     return dict(viewer.until(lambda m: kind(m) == "run" and not m["playing"] and m["t"] >= t))
 

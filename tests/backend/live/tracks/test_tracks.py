@@ -54,6 +54,7 @@ def lines(viewer):
     return sorted(str(line) for log in viewer.all("log") for line in log["lines"] if line["kind"] != "layer")
 
 
+@pytest.mark.slow
 def test_a_side_by_side_run_shows_the_same_as_a_separate_session_of_its_protocol(own_server):
     server = own_server(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
     alone, both = server.create(), server.create(protocol={"name": "flooding"}, compare=[PSVR])
