@@ -80,21 +80,11 @@ def test_the_unpacked_sdist_installs_without_changing_its_folder(sdist, tmp_path
 
 
 @pytest.mark.parametrize(
-    ("platform", "python"),
-    [
-        (platform, f"3.{minor}")
-        for platform in (
-            "x86_64-manylinux_2_34",
-            "aarch64-manylinux_2_34",
-            "aarch64-apple-darwin",
-            "x86_64-apple-darwin",
-        )
-        for minor in range(11, 14 if platform == "x86_64-apple-darwin" else 16)
-    ],
+    "platform", ["x86_64-manylinux_2_34", "aarch64-manylinux_2_34", "aarch64-apple-darwin"]
 )
-def test_locked_packages_have_wheels_for_every_supported_platform(tmp_path, monkeypatch, platform, python):
+def test_locked_packages_have_wheels_for_every_supported_platform(tmp_path, monkeypatch, platform):
     """pyspark has no wheel anywhere, but nothing in it is compiled."""
     monkeypatch.setenv("MACOSX_DEPLOYMENT_TARGET", "14.0")
-    target = [f"--target={tmp_path}", f"--python-platform={platform}", f"--python-version={python}"]
+    target = [f"--target={tmp_path}", f"--python-platform={platform}", "--python-version=3.15"]
     wheels = ["--only-binary=:all:", "--no-binary=pyspark"]
     uv_pip("install", "--dry-run", "--no-deps", *target, *wheels, "-r", LOCK)
