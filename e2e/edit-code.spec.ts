@@ -60,7 +60,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
   page,
   context,
 }, info) => {
-  test.setTimeout(500_000)
+  test.setTimeout(500_000) // Python starts twice
   page.setDefaultTimeout(30_000)
   await test.step('Back into an edited run shows its code, also from another protocol', async () => {
     await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
@@ -167,18 +167,15 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 
   await test.step('on a phone the link shows its change, and runs only on request', async () => {
     await writeCode(page, '# my own draft')
-    const phone = await context.newPage()
-    for (const each of [page, phone]) await each.setViewportSize({ width: 390, height: 844 })
-    await phone.goto(link)
-    const shared = phone.getByTestId('shared-change')
+    await page.goto('about:blank')
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(link)
+    const shared = page.getByTestId('shared-change')
     await expect(shared.locator('.cm-changedLine')).toHaveText(/if v == 11: .* # secret U\+202E$/)
     await expect(shared).toContainText('invisible characters')
-    await checkInBothThemes(phone, 'a link with a change')
-    expect(phone.frames()).toHaveLength(1)
-    await phone.close()
-    // This page has Python already. released-link.spec.ts runs a link in a new page.
-    await page.goto(link)
-    await newRun(page, () => button(page, 'Run this code').click())
+    await checkInBothThemes(page, 'a link with a change')
+    expect(page.frames()).toHaveLength(1)
+    await button(page, 'Run this code').click()
     await until(page, () => window.ringcast.verified === true, PYTHON_MS)
     await expect(page, 'a reload would offer the code again').toHaveURL(link)
     await expect(page.getByLabel('Printed by the code')).toContainText('lost')
