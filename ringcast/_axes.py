@@ -15,8 +15,8 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from ringcast import _frames
 from ringcast._graphs import is_graph
-from ringcast._inputs import FIELDS, data_of, is_file
 from ringcast._labels import builtin
+from ringcast._network_fields import FIELDS, data_of, is_file
 from ringcast._plain import Converter, in_order, is_list
 from ringcast.inputs.input_options import OPTIONS
 

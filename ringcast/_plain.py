@@ -19,8 +19,8 @@ from engine.scenario.parameters import spelt
 from ringcast._frames import as_rows, is_frame
 from ringcast._graph_positions import refuse_degrees
 from ringcast._graphs import as_topology, is_graph
-from ringcast._inputs import FIELDS, Inputs, data_of, is_file
 from ringcast._labels import Labels, builtin
+from ringcast._network_fields import FIELDS, Inputs, data_of, is_file
 from ringcast.inputs.input_options import OPTIONS
 
 NEW_NODE = re.compile(r"events\.\d+\.id")

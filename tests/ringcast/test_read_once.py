@@ -6,8 +6,8 @@ import warnings
 import pytest
 
 import ringcast
-from ringcast._inputs import Inputs
 from ringcast._labels import Labels
+from ringcast._network_fields import Inputs
 from ringcast.inputs import inputs
 from ringcast.inputs.inputs import Input, load_network
 
