@@ -56,7 +56,6 @@ def kernel(degree: int, seeds: Sequence[int], ways: Sequence[str] = COMPARED_WAY
 
 def networkx_cases(degree: int, seeds: Sequence[int]) -> list[tuple[Any, set[int], list[int]]]:
     """Return (graph, subscribers, publishers) for networkx, with the same networks and workloads as the kernel."""
-
     cases = []
     for seed in seeds:
         graph: Any = nx.Graph()

@@ -26,7 +26,6 @@ Publish = Callable[[bytes], Awaitable[None]]
 
 async def _ringcast(stack: AsyncExitStack, me: dict[str, Any], arrived: Callable[[bytes], None]) -> Publish:
     """Start a Ringcast node and return its publish function. If the node is the sink, it passes payloads to `arrived`."""
-
     node = await stack.enter_async_context(Node(name=str(me["k"]), listen=me["port"], peers=me["peers"]))
 
     async def receive() -> None:

@@ -85,7 +85,6 @@ def sample(runs: int, size: int) -> list[int]:
 @contextmanager
 def _timed_loop() -> Iterator[list[float]]:
     """Yield a list that gets the CPU seconds of each call of the compiled loop."""
-
     seconds, advance = list[float](), CompiledSimulator.call_loop
 
     def timed(sim: CompiledSimulator, until: float, sample_until: float) -> int:
