@@ -1,6 +1,6 @@
 """Adds the code that the editor starts from to backend/workbench/originals: `python -m tools.keep_originals`.
 
-Run it after changing a built-in protocol, a template, or the start of an exercise. It never replaces a file.
+Run it for each release, so that links to edited code stay short. It never replaces a file.
 """
 
 import gzip

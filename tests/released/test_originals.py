@@ -17,17 +17,6 @@ from tests.released.support import each, frozen, get
 from tools import keep_originals
 
 
-def test_the_editors_current_starting_code_is_archived_so_that_share_links_can_patch_it():
-    """Any commit can be installed, so a text is kept before it is released and not when it is replaced."""
-    kept = originals.kept()
-    new = [
-        name
-        for name, text in keep_originals.present().items()
-        if (name, zlib.crc32(text.encode())) not in kept
-    ]
-    assert new == [], "run `python -m tools.keep_originals`, and commit the files that it adds"
-
-
 def test_each_archived_source_file_has_the_crc32_that_its_name_states():
     found = {path.name: zlib.crc32(gzip.decompress(path.read_bytes())) for path in originals.kept().values()}
     assert found == {name: int(name.split(".")[-2], 16) for name in found}

@@ -1,9 +1,9 @@
-"""Keeps every version of the code that the editor starts from, so that a link with a patch outlives an update.
+"""Keeps each released version of the code that the editor starts from, so that a link with a patch outlives an update.
 
 A `c1.` link names its origin (a protocol, `template`, `template:plain` or `exercise:NAME`) and the CRC-32 of the text
 that its patch was made for. This folder has one gzip file for each such pair.
-`python -m tools.keep_originals` adds the present texts.
-A file that has been released is never changed or deleted: see docs/adr/0015-keep-the-originals-of-patches.md.
+`python -m tools.keep_originals` adds the present texts at a release.
+A file is never changed or deleted: see docs/adr/0015-keep-the-originals-of-patches.md.
 """
 
 import gzip

@@ -6,7 +6,7 @@
  *     {"o": origin, "f": file name, "t": the whole text}
  *     {"o": origin, "f": file name, "p": a patch, "h": CRC-32 of the original that it was made for}
  *
- * backend/workbench/originals keeps every version of the built-in originals, and origins.ts fetches the one that a patch needs.
+ * backend/workbench/originals keeps the released versions of the built-in originals, and origins.ts fetches the one that a patch needs.
  */
 import { MAX_LINK, TOO_LONG } from '../../util/linkLength'
 import { applyPatch, makePatch, type Hunk } from './patch'

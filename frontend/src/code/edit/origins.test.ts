@@ -126,3 +126,16 @@ test('a new link uses a patch only if its original is archived', async () => {
   serve(`# newer\n${PSVR}`)
   expect(await patchBase('psvr')).toBeNull()
 })
+
+test.each(Object.entries(SOURCES))(
+  'a link whose original is not archived holds the whole file, and opens if the source is later %s',
+  async (_, later) => {
+    const unreleased = `# unreleased\n${PSVR}`
+    const code = { origin: 'psvr', file: 'a.py', text: `${unreleased}x = 2\n` }
+    serve(unreleased)
+    const change = await decodeChange(await encodeChange(code, await patchBase('psvr'), 's1.a'))
+    expect(change).toEqual({ ...code, run: 's1.a' })
+    serve(later)
+    expect(await restore(change)).toMatchObject({ text: code.text, isExact: true })
+  },
+)

@@ -32,7 +32,8 @@ const keptVersion = (origin: string, crc: number): Promise<string | null> =>
 
 /**
  * The text that a new link may hold a patch for. null: the link needs the whole file, because later versions
- * will not have this original. That is the case for a server's own plug-ins and exercises.
+ * will not have this original. That is the case for a server's own plug-ins and exercises, and for built-in code
+ * that has changed since the last release.
  */
 export const patchBase = (origin: string): Promise<string | null> =>
   originalOf(origin)
