@@ -45,7 +45,7 @@ def run_of(name):
 
 
 def expected_moment(report, events, column):
-    """Return the fields that the report implies, or None for a metric that this test does not know."""
+    """Return the fields that the report implies, or None for a metric with a search that this test does not know."""
     name, _, member = column.partition(".")
     published = [p for p in report["publications"] if p["t"] >= WARMUP_S]
     pairs = [(p, v) for p in published for v in p["expected"] + p["out_of_reach"]]
@@ -96,6 +96,12 @@ def expected_moment(report, events, column):
         by_node = {v: x or 0 for v, x in zip(nodes["node"], values, strict=True) if v not in left_out}
         return {"t": WARMUP_S, "node": max(by_node, key=by_node.get)}
 
+    without_search = {
+        "publications": first([]),
+        "time": {"t": WARMUP_S, "publication": None},
+        "state": {"t": report["end_s"]},
+        "run": {"t": 0},
+    }
     readings = {
         "delivery_ratio delivered": lambda: first(missed),
         "missed": lambda: first([(p, v) for p, v in missed if v not in p["kept"]]),
@@ -110,7 +116,6 @@ def expected_moment(report, events, column):
         },
         "duplicates": lambda: {"t": next((p for p in published if p["duplicates"]), published[0])["t"]},
         "unfinished": lambda: {"t": next((p for p in published if p["on_its_way"]), published[0])["t"]},
-        "publications expected subscribed routed": lambda: first([]),
         "healed_s stabilised_s stabilised_rounds": healing,
         "missed_while_healing": while_healing,
         "legitimate_s": legitimate,
@@ -124,16 +129,11 @@ def expected_moment(report, events, column):
             "t": WARMUP_S,
             "node": report["radio_budget"]["busiest"]["node"],
         },
-        "memory wrong records": lambda: {"t": report["end_s"]},
-        "overflows events end_s": lambda: {"t": 0},
-        "all_messages_per_publication sent_by upkeep_per_s upkeep bytes bytes_for "
-        "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
-        "total_energy_j count mean briefly_on mean_channel_utilisation mean_radio_on_share all_transmissions": lambda: {
-            "t": WARMUP_S,
-            "publication": None,
-        },
+        "sent_by": lambda: without_search["time"],
     }
-    return next((read() for names, read in readings.items() if name in names.split()), None)
+    by_name = (read() for names, read in readings.items() if name in names.split())
+    metric = next(x for x in METRICS if x.name == name)
+    return next(by_name, None if metric.moment else without_search[metric.covers])
 
 
 @pytest.mark.slow

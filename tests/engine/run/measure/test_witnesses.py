@@ -7,18 +7,6 @@ from tests.engine.run.measure.witness_runs import RADIOS, Runs
 from tests.engine.run.measure.witnesses import WITNESSES
 from tests.engine.support import play
 
-OTHER_FAMILIES = {
-    "deliveries": "delivery_ratio delivery_of_published delivery_of_routed publications unfinished kept missed "
-    "on_its_way out_of_reach cut_off expected delivered subscribed received routed duplicates",
-    "routes": "hops hops_per_delivery most_hops",
-    "messages": "sent sent_by travel dropped transmissions transmissions_per_publication upkeep upkeep_per_s "
-    "all_messages_per_publication transmissions_per_delivery subscription_upkeep_per_s "
-    "transmissions_per_subscription all_transmissions",
-    "bytes": "bytes bytes_for most_bytes",
-    "memory": "memory records overflows",
-    "other counts": "briefly_on events count mean",
-}
-"""The metrics that need no witness, because they count things, and the radio does not decide what a count means."""
 WITNESSED = {name for names in WITNESSES.values() for name in names}
 
 
@@ -28,10 +16,9 @@ def needs_witness(metric):
     return metric.unit not in ("", "%", "B") or is_share_of_time or metric.group == "Healing"
 
 
-def test_each_metric_has_a_witness_or_belongs_to_another_family():
-    others = {name for names in OTHER_FAMILIES.values() for name in names.split()}
-    assert {metric.name for metric in METRICS} - others == WITNESSED
-    assert {metric.name for metric in METRICS if needs_witness(metric)} <= WITNESSED
+def test_each_time_energy_share_and_recovery_has_a_witness():
+    """The other metrics count things, and the radio does not decide what a count means."""
+    assert {metric.name for metric in METRICS if needs_witness(metric)} == WITNESSED
 
 
 def flattering(metric):
