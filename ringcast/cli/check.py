@@ -21,6 +21,7 @@ lazy from backend import lessons
 lazy from backend.lessons.exercise_file import ExerciseFile
 lazy from backend.settings import Settings
 lazy from engine.check.exhaustive import MOST_NODES
+lazy from engine.check.goals import FailingRun
 lazy from engine.check.report import CheckProgress, CheckReport, SearchResult, check, finished
 lazy from engine.check.task import Task
 lazy from ringcast.cli.checking_process import check_apart, chosen
@@ -207,28 +208,13 @@ def _write_counterexample(scenario: dict[str, Any], out: Path | None) -> Path:
     return out / COUNTEREXAMPLE
 
 
-def _print_result(report: CheckReport, out: Path | None) -> None:  # noqa: C901
+def _print_result(report: CheckReport, out: Path | None) -> None:
     """Print the failure and write its counterexample, or else print what was tested for each promise."""
-    if (failure := report.failure) is not None:
-        # The failing case follows all the cases that have passed.
-        case_number = sum(promise.cases for promise in report.promises) + 1
-        search = next((search for search in report.searches if search.family == failure.search), None)
-        case = f"case {case_number:,}" if case_number <= report.cases else "an additional case"
-        where = f"the search of {search.title.lower()}" if search else case
-        print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
-        print(f"link      {PAGE}#{failure.link}")
-        print(f"scenario  {_write_counterexample(failure.scenario, out)}")
-        if failure.advice:
-            print(failure.advice)
+    if report.failure is not None:
+        _print_failure(report, report.failure, out)
         return
-    # Without a failure, list the promises, unless the check has timed out. An exercise lists only those that passed.
-    for result in report.promises if report.outcome != "timeout" else ():
-        if result.state == "ok":
-            print(f"{result.promise:<13} ok  cases {result.cases:<5,} deliveries {result.deliveries:,}")
-            _print_detail("excused", result.reason)
-        elif report.exercise is None and (report.cases or result.state == "not promised"):
-            origin = " This weakness comes from Ringcast's reconstruction." if result.reconstructed else ""
-            print(f"{result.promise:<13} {result.state}{result.reason and '. ' + result.reason}{origin}")
+    if report.outcome != "timeout":
+        _print_promises(report)
     if report.short_cases:
         print(f"{'short cases':<13} ok  cases {report.short_cases:,}")
     for name, reason in report.assumptions.items() if report.exercise is None else ():
@@ -241,6 +227,31 @@ def _print_result(report: CheckReport, out: Path | None) -> None:  # noqa: C901
     # This check has written no counterexample, so the user must not take an old file for its result.
     if (file := (out or Path()) / COUNTEREXAMPLE).exists():
         print(f"{file} is from an earlier check.")
+
+
+def _print_failure(report: CheckReport, failure: FailingRun, out: Path | None) -> None:
+    """Print which case has failed and why, and write its counterexample."""
+    # The failing case follows all the cases that have passed.
+    case_number = sum(promise.cases for promise in report.promises) + 1
+    search = next((search for search in report.searches if search.family == failure.search), None)
+    case = f"case {case_number:,}" if case_number <= report.cases else "an additional case"
+    where = f"the search of {search.title.lower()}" if search else case
+    print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
+    print(f"link      {PAGE}#{failure.link}")
+    print(f"scenario  {_write_counterexample(failure.scenario, out)}")
+    if failure.advice:
+        print(failure.advice)
+
+
+def _print_promises(report: CheckReport) -> None:
+    """Print what was tested for each promise. An exercise lists only those that passed."""
+    for result in report.promises:
+        if result.state == "ok":
+            print(f"{result.promise:<13} ok  cases {result.cases:<5,} deliveries {result.deliveries:,}")
+            _print_detail("excused", result.reason)
+        elif report.exercise is None and (report.cases or result.state == "not promised"):
+            origin = " This weakness comes from Ringcast's reconstruction." if result.reconstructed else ""
+            print(f"{result.promise:<13} {result.state}{result.reason and '. ' + result.reason}{origin}")
 
 
 def _print_search(search: SearchResult, *, in_full: bool) -> None:

@@ -7,10 +7,11 @@ import logging
 import signal
 import sys
 import threading
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable
 from concurrent.futures import CancelledError
 from contextlib import redirect_stdout, suppress
-from typing import Any, TypeVar
+from functools import partial
+from typing import Any
 
 from backend.real.context import log, printable
 from backend.real.delivery.topic_checks import MOST_PAYLOAD, check
@@ -20,7 +21,6 @@ from backend.real.udp import PORT, loopback_address
 from ringcast.cli.commands import add_command
 lazy from backend.real.mqtt.bridge import Bridge  # other commands start faster without paho
 
-T = TypeVar("T")
 MQTT_PORT = 1883
 PROTOCOL = "psvr2"
 
@@ -179,7 +179,7 @@ def _node(args: argparse.Namespace) -> int:
     return 0
 
 
-async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:  # noqa: C901
+async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] | None) -> None:
     """Connect the node to standard input and output, or to the MQTT broker, until it is stopped.
 
     The node keeps relaying after the end of its input.
@@ -187,40 +187,6 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
     loop, stop = asyncio.get_running_loop(), asyncio.Event()
     if sys.platform != "win32":
         loop.add_signal_handler(signal.SIGTERM, stop.set)
-
-    def call(action: Coroutine[Any, Any, T]) -> T:
-        """Run a coroutine on the event loop from another thread, and wait for its result."""
-        return asyncio.run_coroutine_threadsafe(action, loop).result()
-
-    async def publish(line: bytes) -> None:
-        await node.publish(args.publish, line, qos=args.qos)
-
-    def publish_lines() -> None:
-        """Publish each line of standard input, and skip lines that are too long for one message."""
-        with open(0, "rb", closefd=False) as lines:
-            # The two extra bytes are for the line ending.
-            while line := lines.readline(MOST_PAYLOAD + 2):
-                payload = line.removesuffix(b"\n").removesuffix(b"\r")
-                if len(payload) <= MOST_PAYLOAD:
-                    call(publish(payload))
-                    continue
-                log.warning("a line is not published, because it has more than %s bytes", f"{MOST_PAYLOAD:,}")
-                # Discard the rest of the long line.
-                while line and not line.endswith(b"\n"):
-                    line = lines.readline(MOST_PAYLOAD)
-
-    def print_messages() -> None:
-        """Print each received message on standard output, and stop the node when that output is closed."""
-        with suppress(OSError), open(1, "wb", closefd=False) as out:
-            while True:
-                message = call(node.__anext__())
-                line = (
-                    f"{message.topic} {message.sender}: {message.payload.decode(errors='backslashreplace')}"
-                )
-                out.write(printable(line).encode() + b"\n")
-                out.flush()
-        loop.call_soon_threadsafe(stop.set)  # nobody reads any more, as after `| head`
-
     async with node:
         bridge = None
         if broker is not None:
@@ -230,14 +196,44 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
             node.subscribe(topic_filter)
         if args.publish is not None:
             await node.ready_to_publish(args.qos)  # refuses a protocol that serves no applications
-            _in_background(publish_lines)
+            _in_background(partial(_publish_lines, node, loop, args.publish, args.qos))
         where = node.address + (f" on {args.interface}" if args.interface else "")
         log.info("node %s runs %s at %s; Ctrl-C stops it", node.name, args.protocol, where)
         if bridge is None:
-            _in_background(print_messages)
+            _in_background(partial(_print_messages, node, loop, stop))
             await stop.wait()
         else:
             await bridge.run(stop)
+
+
+def _publish_lines(node: Node, loop: asyncio.AbstractEventLoop, topic: str, qos: int) -> None:
+    """Publish each line of standard input, and skip lines that are too long for one message. This runs in a thread."""
+
+    async def publish(payload: bytes) -> None:
+        await node.publish(topic, payload, qos=qos)
+
+    with open(0, "rb", closefd=False) as lines:
+        # The two extra bytes are for the line ending.
+        while line := lines.readline(MOST_PAYLOAD + 2):
+            payload = line.removesuffix(b"\n").removesuffix(b"\r")
+            if len(payload) <= MOST_PAYLOAD:
+                asyncio.run_coroutine_threadsafe(publish(payload), loop).result()
+                continue
+            log.warning("a line is not published, because it has more than %s bytes", f"{MOST_PAYLOAD:,}")
+            # Discard the rest of the long line.
+            while line and not line.endswith(b"\n"):
+                line = lines.readline(MOST_PAYLOAD)
+
+
+def _print_messages(node: Node, loop: asyncio.AbstractEventLoop, stop: asyncio.Event) -> None:
+    """Print each received message on standard output, and set `stop` when that is closed. This runs in a thread."""
+    with suppress(OSError), open(1, "wb", closefd=False) as out:
+        while True:
+            message = asyncio.run_coroutine_threadsafe(node.__anext__(), loop).result()
+            line = f"{message.topic} {message.sender}: {message.payload.decode(errors='backslashreplace')}"
+            out.write(printable(line).encode() + b"\n")
+            out.flush()
+    loop.call_soon_threadsafe(stop.set)  # nobody reads any more, as after `| head`
 
 
 def _in_background(work: Callable[[], None]) -> None:

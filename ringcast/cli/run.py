@@ -9,9 +9,10 @@ import time
 from argparse import RawDescriptionHelpFormatter
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, redirect_stdout
+from functools import partial
 from io import StringIO
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
 from backend import examples
 from backend.system.memory import available_bytes
@@ -141,7 +142,7 @@ def add_to(commands: Any) -> None:
     link.set_defaults(run=_link)
 
 
-def _run(args: argparse.Namespace) -> int:  # noqa: C901
+def _run(args: argparse.Namespace) -> int:
     """Run `ringcast run`: simulate a scenario, and write its summary or its report and, if requested, its trace."""
     if lists_formats(args.options):
         list_formats()
@@ -149,16 +150,7 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
     summarises = wants_summary(args)
     if args.report is None and not summarises:
         args.report = "-"
-    if args.trace == "-" and args.report == "-":
-        allowed = "a file for one of them: --report F or --trace F.jsonl"
-        raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
-    if args.report == "":
-        raise ScenarioError("--report", "", FILE, "not a file name")
-    if _is_same_file(args.trace, args.report):
-        raise ScenarioError("--trace", args.trace, "another file", "the report goes to this file already")
-    for option, name in (("--report", args.report), ("--trace", args.trace)):
-        if any(_is_same_file(name, given) for given in (args.file, args.topology, args.mobility)):
-            raise ScenarioError(option, name, "another file", "this would overwrite an input of the run")
+    _check_outputs(args)
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
         scenario, reported_s = read_scenario(
             args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
@@ -166,21 +158,9 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         until_s = args.until or reported_s
         run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", until_s)
         end_s = until_s or run.scenario.duration_s
-        write_trace = _ignore
-        if args.trace:
-            out = files.enter_context(open_output(args.trace))
-            message_names = [m.name for m in run.protocol.messages]
-
-            def write_trace(run: Run, records: list[Record]) -> None:
-                """Write each trace record as one line of JSON, and add the content of commands that the document lacks."""
-                for record in records:
-                    line = as_json(record, run.network.ids, message_names)
-                    # A record begins with its kind. The third item of a command's record identifies the command.
-                    if record[0] == COMMAND and record[2] < 0:  # a command that is not in the document
-                        index, event = run.event(record[2])
-                        line |= {"index": index, "event": event.model_dump(mode="json", by_alias=True)}
-                    out.write(json.dumps(line, separators=(",", ":")) + "\n")
-
+        write_trace = (
+            partial(_write_trace, files.enter_context(open_output(args.trace))) if args.trace else _ignore
+        )
         # A run with a trace must not switch engines, because its compiled replacement would record no trace.
         run = _play(run, end_s, args.engine == "auto" and not args.trace, write_trace)
         with redirect_stdout(StringIO()):  # what a plug-in prints after the end is not part of the run
@@ -199,6 +179,20 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
             print_rows([*results(document, run.protocol), *remarks, *next_steps(args)])
         print_notes(_verdict(run))
     return 0
+
+
+def _check_outputs(args: argparse.Namespace) -> None:
+    """Raise ScenarioError if the report and the trace would overwrite each other, or an input of the run."""
+    if args.trace == "-" and args.report == "-":
+        allowed = "a file for one of them: --report F or --trace F.jsonl"
+        raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
+    if args.report == "":
+        raise ScenarioError("--report", "", FILE, "not a file name")
+    if _is_same_file(args.trace, args.report):
+        raise ScenarioError("--trace", args.trace, "another file", "the report goes to this file already")
+    for option, name in (("--report", args.report), ("--trace", args.trace)):
+        if any(_is_same_file(name, given) for given in (args.file, args.topology, args.mobility)):
+            raise ScenarioError(option, name, "another file", "this would overwrite an input of the run")
 
 
 def _notes(report: Report) -> list[str]:
@@ -342,6 +336,18 @@ def _print_note(note: str) -> None:
 def _settings(text: str, option: str, key: str) -> Any:
     """Return the settings that the value of an option stands for: a JSON object, or only the value of `key`."""
     return parse_json(text, option) if text.lstrip().startswith("{") else {key: text}
+
+
+def _write_trace(out: TextIO, run: Run, records: list[Record]) -> None:
+    """Write each trace record as one line of JSON, and add the content of commands that the document lacks."""
+    message_names = [m.name for m in run.protocol.messages]
+    for record in records:
+        line = as_json(record, run.network.ids, message_names)
+        # A record begins with its kind. The third item of a command's record identifies the command.
+        if record[0] == COMMAND and record[2] < 0:  # a command that is not in the document
+            index, event = run.event(record[2])
+            line |= {"index": index, "event": event.model_dump(mode="json", by_alias=True)}
+        out.write(json.dumps(line, separators=(",", ":")) + "\n")
 
 
 def _ignore(run: Run, records: list[Record]) -> None:

@@ -55,7 +55,7 @@ class WorkerError(ScenarioError):
         return f"{self.problem}. {self.allowed}."
 
 
-def check_workers(  # noqa: C901
+def check_workers(
     session: Session,
     tag: str,
     report: Callable[[str], None],
@@ -84,9 +84,23 @@ def check_workers(  # noqa: C901
         finally:
             ended.set()
 
-    # The check blocks until the cluster runs its tasks. So it gets a thread, while this thread reports the status,
-    # passes on a cancel, and watches the master.
+    # The check blocks until the cluster runs its tasks, so it gets a thread.
     session.thread(work, f"{tag} check").start()
+    _supervise(session, tag, ended, report, is_cancelled)
+    if is_cancelled():
+        raise Cancelled
+    if errors:
+        raise errors[0]
+
+
+def _supervise(
+    session: Session,
+    tag: str,
+    ended: threading.Event,
+    report: Callable[[str], None],
+    is_cancelled: Callable[[], bool],
+) -> None:
+    """Report the status, pass on a cancel, and watch the master, until the check has `ended`."""
     state, watch, began_at = "", MasterWatch(session.master), time.monotonic()
     while not ended.wait(POLL_S):
         if is_cancelled():
@@ -103,10 +117,6 @@ def check_workers(  # noqa: C901
         except ScenarioError:
             session.cancel(tag)
             raise
-    if is_cancelled():
-        raise Cancelled
-    if errors:
-        raise errors[0]
 
 
 def _check_slots(session: Session, tag: str, slots: int) -> None:
