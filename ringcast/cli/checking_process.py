@@ -65,7 +65,7 @@ def check_apart(
     # Nothing is sent through this pipe. It closes when this process dies, and the child then ends itself.
     child_lifeline, lifeline = context.Pipe(duplex=False)
     arguments = name, plugins, task, runner, plugin_source, sender, child_lifeline, timeout_s
-    process = context.Process(target=_work, args=arguments, daemon=True)
+    process = context.Process(target=_work, args=arguments)  # a daemon could not start workers
     deadline = time.monotonic() + timeout_s
     process.start()
     sender.close()
@@ -87,7 +87,9 @@ def check_apart(
             child.suspend()  # so that it starts no further workers
             for worker in child.children(recursive=True):
                 with suppress(psutil.Error):
-                    worker.kill()
+                    # loky's resource tracker ends by itself, after it has deleted the workers' semaphores.
+                    if "loky.backend.resource_tracker" not in " ".join(worker.cmdline()):
+                        worker.kill()
         process.kill()
         process.join()
         receiver.close()

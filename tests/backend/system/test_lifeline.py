@@ -19,11 +19,11 @@ STUCK = "import pathlib; pathlib.Path('stuck').touch(); sum(range(10**15))"
 CHECK = ["-m", "ringcast", "check", "--plugin", "stuck.py", "--report", "report.json", "--processes", "1"]
 WORKER = """
 import time
-from ringcast.headless.check_pool import _Team
-team = _Team([])
-worker = team._start_worker()
-worker.stdin.write(b"cbuiltins\\nexec\\n(V" + open("stuck.py", "rb").read() + b"\\ntR.")  # a pickle that runs it
-worker.stdin.flush()
+from engine.check.task import Task
+from ringcast.headless.check_pool import Worker, _Team
+team = _Team(Worker("flooding", Task()), [])
+team.start(1)
+team._executor.submit(exec, open("stuck.py").read(), {})
 time.sleep(600)
 """
 SESSION = """
