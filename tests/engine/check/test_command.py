@@ -88,10 +88,14 @@ def test_counterexample_file_and_share_link_both_reproduce_the_failure(tmp_path)
         (["psvr", "--processes", 1000], "a whole number from 1 to 256"),
     ],
 )
-def test_invalid_arguments_exit_with_code_2_and_name_the_problem(words, problem):
-    done = check(*words)
-    assert (done.returncode, done.stdout) == (2, "")
-    assert problem in done.stderr
+def test_invalid_arguments_exit_with_code_2_and_name_the_problem(words, problem, capsys):
+    try:
+        code = main(["check", *map(str, words)])
+    except SystemExit as refusal:  # from argparse
+        code = refusal.code
+    out, err = capsys.readouterr()
+    assert (code, out) == (2, "")
+    assert problem in err
 
 
 @pytest.mark.slow

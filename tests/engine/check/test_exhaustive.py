@@ -26,6 +26,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.share_link import decode
 from tests.engine.check.exhaustive import finish, forget_assumptions, search
+from tests.engine.support import long_unless
 
 TELLING = '''
 """Subscribers tell their neighbours, which pass it on. Publications are flooded if anybody else subscribes."""
@@ -258,7 +259,7 @@ def test_search_finds_from_deliveries_alone_that_reordering_breaks_the_sf_protoc
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), ("ringps", 1)])
+@pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), long_unless(False, "ringps", 1)])
 def test_search_over_timer_offsets_finds_a_missed_delivery_after_other_nodes_unsubscribe(name, leavers):
     found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
     assert found.failure.kind is Kind.MISSED
@@ -266,7 +267,9 @@ def test_search_over_timer_offsets_finds_a_missed_delivery_after_other_nodes_uns
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("name", "promises"), [("mft", ()), ("token-ring", ()), ("psvr", (Promise.CHURN,))])
+@pytest.mark.parametrize(
+    ("name", "promises"), [("mft", ()), ("token-ring", ()), long_unless(False, "psvr", (Promise.CHURN,))]
+)
 def test_a_counterexample_opens_from_its_link_and_has_the_same_digest_in_both_engines(name, promises):
     forget_assumptions(name)
     found = search(name, task=Task(promises=promises), short=True)[0].found
@@ -319,7 +322,7 @@ def test_search_finds_an_exception_that_needs_one_message_order_and_names_its_li
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("copies", [1, 2])
+@pytest.mark.parametrize("copies", [1, long_unless(False, 2)])
 def test_search_finds_a_message_storm_that_needs_one_message_order(copies):
     """Two nodes keep answering each other once a version has been skipped."""
     skipped = "m.version == st.known.version[v][m.who] + 2 or m.version < 0"

@@ -10,6 +10,7 @@ from engine.check.search import Checker
 from engine.core.declare import Judge
 from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
+from tests.engine.support import long_unless
 
 DELIVER = "net.deliver(v, m.channel, m.publication)"
 SEND = "Pub(p, goal, new_ep, c, m.publication, m.hops + 1))  # sendOnRing"
@@ -27,6 +28,13 @@ IN_PSVR = {
     "first position only": ("for k in range(count):  # for all", "for k in range(1):  # for all"),
     "any subscriber is next": ("if ns[k] == NONE or in_half(sp, p, ns[k], length):", "if True:"),
 }
+IN_CI = (
+    "unsubscribes from all",
+    "never renews",
+    "forwards no SUB",
+    "only own channels",
+    "delivers to everybody",
+)
 
 
 def smallest(name, cases, promises=()):
@@ -38,7 +46,7 @@ def smallest(name, cases, promises=()):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("mistake", IN_PSVR)
+@pytest.mark.parametrize("mistake", [long_unless(name in IN_CI, name) for name in IN_PSVR])
 def test_a_bug_in_psvr_is_found_within_seven_cases_and_shrunk_to_four_nodes(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])
     found = smallest("psvr", 7)
@@ -108,7 +116,13 @@ def test_checker_finds_a_tree_depth_limit_that_is_too_low_after_a_node_fails():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("mistake", ["any subscriber is next", "one channel a node", "keeps the end point"])
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        "one channel a node",
+        *(long_unless(False, name) for name in ("any subscriber is next", "keeps the end point")),
+    ],
+)
 def test_early_exit_during_shrinking_never_skips_a_case_with_the_same_kind_of_failure(
     mistake, mutate, monkeypatch
 ):

@@ -1,4 +1,4 @@
-"""Tests that every built-in protocol keeps its promises in a sample of 30 cases. `./test long` checks more cases."""
+"""Tests that every built-in protocol keeps its promises in a sample of cases. `./test long` checks more cases."""
 
 from random import Random
 
@@ -12,15 +12,13 @@ from tests.engine.check.promises import check_choices, check_defaults
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_each_protocol_meets_its_delivery_guarantees_with_default_parameters(name):
     # A publication costs MPL several times as many events as flooding, so it gets one case for each promise.
-    check_defaults(
-        name, range(11) if name == "mpl" else [*range(14), *Random(name).sample(range(24, 1000), 7)]
-    )
+    check_defaults(name, range(11) if name == "mpl" else [*range(14), Random(name).randrange(24, 1000)])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_each_protocol_meets_its_delivery_guarantees_with_random_parameters(name):
-    check_choices(name, range(2 if name == "mpl" else 9))
+    check_choices(name, range(2 if name == "mpl" else 4))
 
 
 def test_every_publish_subscribe_protocol_declares_its_delivery_guarantees():

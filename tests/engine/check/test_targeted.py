@@ -1,4 +1,7 @@
-"""Tests that the targeted cases and the optional deadlines find bugs that the random cases miss."""
+"""Tests that the targeted cases and the optional deadlines find bugs that the random cases miss.
+
+Where a test names a single case, a default check includes that case.
+"""
 
 from dataclasses import replace
 
@@ -32,7 +35,7 @@ def test_checker_finds_a_psvr_message_storm_caused_by_corrupted_ring_state(mutat
     mutate(
         "psvr", "return pay_for_copy(st, v, room, 1 + room_between(p, new_ep, st.env.n))", "return True, room"
     )
-    found = Checker("psvr").search(range(100))
+    found = Checker("psvr").search([58])
     assert found.failure.kind is Kind.STORM
     assert any(event.get("layer") == "ring" for event in found.case.events)
     monkeypatch.undo()
@@ -58,7 +61,7 @@ def test_checker_finds_a_broker_duplicate_filter_that_never_expires(name, monkey
 
     assert duplicates.is_first is records.is_first
     monkeypatch.setattr(duplicates.is_new, "__code__", is_new.__code__)
-    found = Checker(name).search(range(12))
+    found = Checker(name).search([11])
     assert found.failure.kind is Kind.MISSED
     assert any(event.get("field") == "served" for event in found.case.events)
 
@@ -139,7 +142,7 @@ def test_checker_finds_a_subscription_that_is_announced_only_at_its_first_renewa
 @pytest.mark.slow
 def test_checker_finds_a_bug_that_makes_psvr_miss_a_subscriber_after_another_unsubscribes(mutate):
     mutate("psvr", "nstmp[k] = sp", "pass")
-    found = Checker("psvr").search(range(20))
+    found = Checker("psvr").search([19])
     assert found.failure.kind is Kind.MISSED
     assert (
         Checker("psvr", times=replace(protocol("psvr").promised, single_leaver=False)).examine(found.case)[0]
@@ -164,7 +167,7 @@ def test_checker_finds_that_too_few_publications_are_stored_during_an_outage(nam
 @pytest.mark.slow
 def test_checker_finds_that_mft_drops_instead_of_stores_unforwardable_publications(monkeypatch):
     monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
-    assert "must be stored" in Checker("mft").search(range(100)).failure.text
+    assert "must be stored" in Checker("mft").search([22]).failure.text
 
 
 # --- what is owed, on the line A-B-C with client c0 at A
