@@ -1,7 +1,5 @@
 """Runs a real server in a thread, and provides viewers that talk to it as a browser would."""
 
-from __future__ import annotations
-
 import json
 import threading
 import time
