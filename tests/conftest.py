@@ -5,7 +5,7 @@ import os
 import signal
 
 import pytest
-from hypothesis import HealthCheck, settings
+from hypothesis import HealthCheck, given, settings, strategies
 
 from engine.registry import PROTOCOLS, protocols
 
@@ -21,6 +21,28 @@ settings.load_profile("seeded")
 os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # xdist's workers already use the cores
 
 gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
+
+
+@pytest.fixture(scope="session", autouse=True)
+def frozen_compiler_objects():
+    """Hide the collected tests, and all that the compiler leaves behind, from the garbage collector.
+
+    These objects stay alive. After thirty compilations, each full collection would take ten seconds, also at the exit.
+    """
+    from numba.core.event import Listener, install_listener
+
+    class Freezer(Listener):
+        def on_start(self, event):
+            pass
+
+        def on_end(self, event):
+            gc.freeze()
+
+    # At its first use, Hypothesis looks for the owner of its generator, and warns if that is frozen.
+    given(strategies.none())(lambda _: None)()
+    gc.freeze()
+    with install_listener("numba:compile", Freezer()):
+        yield
 
 
 @pytest.fixture(autouse=True)
