@@ -205,9 +205,9 @@ def slow_unless(fast, value):
     return pytest.param(value, marks=() if fast else pytest.mark.slow)
 
 
-def long_unless(usual, value):
+def long_unless(usual, *values):
     """Return a test parameter that is marked `long` unless `usual` is true, so that only `./test long` runs it."""
-    return pytest.param(value, marks=() if usual else pytest.mark.long)
+    return pytest.param(*values, marks=() if usual else pytest.mark.long)
 
 
 def schedule(name: str, **changes: Any) -> dict[str, Any]:

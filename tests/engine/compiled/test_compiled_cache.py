@@ -91,7 +91,7 @@ def ended(process: subprocess.Popen[str]) -> tuple[int, str]:
     return int(total), state if state == "cold" or announced == "0" else "waited"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_edited_source_is_recompiled_once_and_never_run_with_stale_code(
     package: Path, tmp_path: Path
 ) -> None:

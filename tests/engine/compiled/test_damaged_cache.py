@@ -125,7 +125,7 @@ def test_a_warning_names_a_file_that_has_replaced_a_cache_folder():
         assert had_to_compile()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_full_disk_is_reported_as_a_cache_warning_and_not_as_a_plugin_error(tmp_path):
     def ringcast(*words, **options):
         command = [sys.executable, "-B", "-m", "ringcast", *words]

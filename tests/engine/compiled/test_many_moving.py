@@ -17,12 +17,30 @@ from tests.engine import cases
 from tests.engine.support import play
 
 FIELD = {"width_m": 150, "height_m": 150}
+SMALL = {
+    "kind": "geometric",
+    "groups": {"b": 12, "s": 12},
+    "side_m": 150,
+    "range_m": 28,
+    "allow_disconnected": True,
+}
 
 
 @pytest.fixture
 def few_are_many(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make networks of more than 10 mobile nodes reassign their neighbour slots, as large networks do."""
     monkeypatch.setattr(movement, "SLOTS_FOR_ALL", 10)
+
+
+@pytest.fixture
+def few_slots(few_are_many: None, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the neighbour tables so small that the nodes of `SMALL` soon fill them."""
+    monkeypatch.setattr(neighbour_slots, "FEWEST_SLOTS", 8)
+
+
+def has_full_table(run: Run) -> bool:
+    """Return whether a node has no free slot, apart from the last slot, which always stays free."""
+    return any(v not in row[:-1] for v, row in enumerate(run.simulation.sim.peers))
 
 
 def document(**more: Any) -> dict[str, Any]:
@@ -79,14 +97,15 @@ def test_small_neighbour_tables_give_the_same_deliveries_as_complete_tables_in_a
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "radio"),
-    [("mft", {"kind": "ideal"}), ("flooding", {"kind": "log-distance", "tx_dbm": -12})],
+    [("mft", {"kind": "ideal"}), ("psvr", {"kind": "log-distance", "tx_dbm": -12})],
 )
 def test_both_engines_give_the_same_report_when_mobile_nodes_reuse_neighbour_table_slots(
-    few_are_many: None, protocol: str, radio: dict[str, Any]
+    few_slots: None, protocol: str, radio: dict[str, Any]
 ) -> None:
-    given = document(protocol={"name": protocol}, radio=radio)
+    given = document(topology=SMALL, protocol={"name": protocol}, radio=radio)
     runs = [play(given, engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])
+    assert has_full_table(runs[0])
 
 
 @pytest.mark.slow
@@ -102,9 +121,10 @@ def test_both_engines_agree_on_random_scenarios_with_few_neighbour_slots(
 
 
 @pytest.mark.slow
-def test_a_large_mobile_run_resumes_from_a_snapshot_with_the_same_digest(few_are_many: None) -> None:
-    given = document(protocol={"name": "psvr"})
+def test_a_large_mobile_run_resumes_from_a_snapshot_with_the_same_digest(few_slots: None) -> None:
+    given = document(topology=SMALL, protocol={"name": "psvr"})
     straight = play(given)
+    assert has_full_table(straight)
     for t in (6.5, 13.03):
         resumed = Run.resume(json.loads(json.dumps(play(given, t).snapshot())))
         resumed.advance(20.0)

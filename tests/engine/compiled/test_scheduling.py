@@ -66,12 +66,12 @@ def intervene(number, counts):
 @pytest.mark.parametrize(
     "choice",
     [
-        "psvr ideal",
+        pytest.param("psvr ideal", marks=pytest.mark.long),
         "psvr unfair",
         "psvr2 measured",
         "hash ideal",
         pytest.param("hash unfair", marks=pytest.mark.long),
-        "mft ideal",
+        pytest.param("mft ideal", marks=pytest.mark.long),
     ],
 )
 def test_both_engines_agree_under_random_message_and_timer_commands(choice):

@@ -32,6 +32,7 @@ from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import differences, seen
+from tests.engine.support import long_unless
 
 MODULUS = 1_000_003
 
@@ -175,7 +176,7 @@ def on_marks(st, net, v, j, m):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("rule", [broadcast_marks, postpone_marks])
+@pytest.mark.parametrize("rule", [broadcast_marks, long_unless(False, postpone_marks)])
 def test_a_message_with_a_sparse_row_is_refused_by_the_compiled_engine_only(monkeypatch, rule):
     period = Period("every_s", 0.5)
     layer = Layer("notes", state=Notes, every={rule: "every_s"}, on={Marks: on_marks}, params=(period,))

@@ -55,7 +55,7 @@ def assert_engines_agree(steps):
         assert [step[engine][:3] for step in steps] == [[x, x, "compiled"] for x in expected]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_engines_agree_after_all_values_have_changed_and_the_cache_holds_the_right_code(tmp_path):
     first, second = process(tmp_path, "runs", 1, 2)
     assert_engines_agree([first, second])

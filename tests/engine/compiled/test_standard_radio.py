@@ -9,7 +9,7 @@ from engine.core.medium.medium import ACK_DUE, ACK_ON_AIR, AWAITING_ACK, M_STATE
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import attempt, differences, seen
-from tests.engine.support import publish, scenario, subscribe
+from tests.engine.support import long_unless, publish, scenario, subscribe
 
 NODES, BUSY_FROM_S = 14, 12.0
 STATES = (WAITING, TURNING, ON_AIR, ACK_DUE, ACK_ON_AIR, AWAITING_ACK)
@@ -26,7 +26,7 @@ def command(r: Random, step: int) -> dict:
             {"do": "fail-link", "link": [a, b]},
             {"do": "restore-all"},
             {"do": "move-node", "node": a, **place},
-            {"do": "add-node", "node": f"new{step}", **place},
+            {"do": "add-node", "id": f"new{step}", **place},
             {"do": "corrupt-messages", "share": 0.2},
         ]
     )
@@ -38,7 +38,8 @@ def command(r: Random, step: int) -> dict:
     [
         ({"fading_db": 3, "coherence_s": 0.01, "field_bytes": 16}, {"kind": "static"}),
         ({"acks": False, "field_bytes": 16}, {"kind": "static"}),
-        (
+        long_unless(
+            False,
             {"field_bytes": 16},
             {"kind": "waypoint", "width_m": 70, "height_m": 70, "speed_m_per_s": 40, "step_s": 0.01},
         ),

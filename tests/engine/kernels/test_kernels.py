@@ -12,6 +12,7 @@ from engine.networks.network import Network, central_node
 from engine.networks.random_networks import Gnp
 from ringcast.research.bench.networkx_analysis import analysis
 from ringcast.research.bench.proof import PLAYED, PUBLICATIONS, compare
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.slow
 
@@ -37,9 +38,12 @@ def network_of(n: int, degree: float, seed: int) -> Network:
     return Gnp(kind="gnp", n=n, mean_degree=min(degree, n - 1)).build(seed, drawn=False)
 
 
+@pytest.mark.parametrize("seeds", [range(10), long_unless(False, range(10, 40))], ids=["few", "many"])
 @pytest.mark.parametrize("way", PLAYED)
-def test_message_counts_computed_without_simulation_equal_those_of_the_simulator(way: str) -> None:
-    assert compare(way, range(40)) == 40 * PUBLICATIONS
+def test_message_counts_computed_without_simulation_equal_those_of_the_simulator(
+    way: str, seeds: range
+) -> None:
+    assert compare(way, seeds) == len(seeds) * PUBLICATIONS
 
 
 def test_comparing_computed_with_simulated_message_counts_raises_if_they_differ(

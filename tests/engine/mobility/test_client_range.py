@@ -4,7 +4,7 @@ import pytest
 
 from engine.core.medium.meter import HEARD
 from engine.run.run import Run
-from tests.engine.support import play
+from tests.engine.support import play, slow_unless
 
 ROUTERS = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}]
 LEAVES = [[0, 25, 0], [30, 25, 0], [31, 5000, 0]]
@@ -35,7 +35,9 @@ def deliveries(doc):
     return [(len(p.delivered), len(p.expected)) for p in play(doc).publications]
 
 
-@pytest.mark.parametrize("radio", ["ideal", "unit-disk", "log-distance"])
+@pytest.mark.parametrize(
+    "radio", [slow_unless(x == "ideal", x) for x in ("ideal", "unit-disk", "log-distance")]
+)
 @pytest.mark.parametrize("protocol", ["mft", "simple-routing", "hash", "spine", "rb"])
 @pytest.mark.parametrize(("publisher", "subscriber"), [("c1", "c0"), ("c0", "c1")])
 def test_a_client_out_of_range_neither_receives_nor_sends(protocol, radio, publisher, subscriber):

@@ -14,6 +14,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import GRID
 from tests.engine.plugins.test_class_mistakes import source, written
+from tests.engine.support import long_unless
 
 pytestmark = [pytest.mark.usefixtures("own_registry"), pytest.mark.slow]
 DATA = "from dataclasses import dataclass, field\n"
@@ -182,7 +183,7 @@ CHANGES = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("has_source", [True, False])
+@pytest.mark.parametrize("has_source", [True, long_unless(False, False)])
 def test_the_hash_of_a_class_changes_with_any_code_or_constant_that_it_uses(tmp_path, has_source):
     def digest(text, name):
         (tmp_path / name).mkdir()

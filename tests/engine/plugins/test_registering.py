@@ -169,7 +169,7 @@ def test_a_run_cannot_continue_after_a_rule_has_raised_an_exception(tmp_path):
             run.advance(3)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_minimal_plug_in_with_a_timer_and_a_stateless_layer_runs_in_both_engines(tmp_path):
     (tmp_path / "ping.py").write_text(
         """from ringcast.declare import *

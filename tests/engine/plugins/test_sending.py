@@ -117,6 +117,7 @@ def namespaces_of(file, monkeypatch):
         linecache.cache.pop(path, None)
 
 
+@pytest.mark.long
 def test_every_class_in_the_tests_and_the_examples_keeps_its_hash_in_a_new_process(monkeypatch):
     files = [x for x in sorted(ROOT.glob("tests/**/*.py")) if "Protocol):" in x.read_text("utf-8")]
     examples = (runpy.run_path(str(x), run_name="example") for x in sorted(ROOT.glob("examples/*.py")))

@@ -17,6 +17,7 @@ from engine.run.why.answer import why
 from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import written
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -35,7 +36,9 @@ def explained(run):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", BUILT_IN)
+@pytest.mark.parametrize(
+    "name", [long_unless(x in ("psvr", "hash", "mft", "managed-flooding", "token-ring"), x) for x in BUILT_IN]
+)
 def test_a_copy_of_a_built_in_protocol_differs_only_in_name_and_gives_the_same_run(name):
     original = BUILT_IN[name]
     file, text = copy_of(original)

@@ -13,7 +13,7 @@ from engine.layers.application import Publish
 from engine.protocols.aodv import AODV, UNICASTS
 from engine.run import views
 from engine.run.run import Run
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 
 def document(
@@ -108,7 +108,7 @@ def to_the_last_node(st: Any, net: Net, v: int, j: int, m: Arrived) -> None:
         net.deliver(v, m.channel, m.publication)
 
 
-@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("engine", ["interpreted", long_unless(False, "compiled")])
 def test_a_custom_protocol_layer_can_send_messages_over_aodv_routes(
     engine: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -122,7 +122,7 @@ def random_case(seed):
     "seeds", [long_unless(True, range(4)), long_unless(False, range(4, 40))], ids=["few", "many"]
 )
 @pytest.mark.parametrize("params", [{"parent": "sticky"}, {"max_neighbours": 3}], ids=["sticky", "few-links"])
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2"])
+@pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "psvr2")])
 def test_the_bound_holds_for_the_tree_that_the_nodes_have_built_after_a_fault(protocol, params, seeds):
     for seed in seeds:
         graph, groups = random_case(seed)

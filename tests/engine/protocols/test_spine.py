@@ -168,7 +168,7 @@ def test_clients_that_share_a_router_and_thus_a_zone_receive_all_publications() 
 # --- zones as joined
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_subscription_message_counts_match_the_paper_if_zones_are_split_in_join_order() -> None:
     """450 subscriptions of 45 peers on 64 routers take 3,322 messages (Fig. 10, by an independent model)."""
     found = []

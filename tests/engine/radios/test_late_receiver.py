@@ -104,7 +104,7 @@ def test_both_engines_agree_on_nodes_that_are_restored_or_join_during_frames(rad
     join |= {"links": ["a"]} if radio is SLEEPING else {}
     for t in (start + 1e-4, end - 2e-4):
         doc = document(radio, join, fail=0.5, restore=t)
-        doc["protocol"] = {"name": "flooding", "params": {"hello_s": 0.5}}
+        doc["protocol"] = {"name": "psvr", "params": {"hello_s": 0.5}}
         doc["events"] += [
             {"t": 3 + k / 7 + delay, "do": do, "node": "b"}
             for k in range(40)

@@ -18,7 +18,7 @@ from engine.registry import as_tuple, parameters
 from engine.run import views
 from engine.run.report import run_report
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import play, publish, scenario, subscribe
+from tests.engine.support import long_unless, play, publish, scenario, subscribe
 from tests.minimal import MINIMAL, Ping
 
 # --- numbers
@@ -248,7 +248,9 @@ RADIOS = [
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS, ids=lambda r: str(r["kind"]))
+@pytest.mark.parametrize(
+    "radio", [long_unless(r["kind"] != "ideal", r) for r in RADIOS], ids=lambda r: str(r["kind"])
+)
 def test_psvr_delivers_again_after_total_corruption_on_each_radio(radio: dict[str, Any]) -> None:
     """A link or two may flap, so most publications must arrive, but not all."""
     params = {"hello_s": 2.0, "hello_timeout_s": 20.0, "beacon_s": 2.0, "quality_in": 0.9, "quality_out": 0.2}

@@ -17,7 +17,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import attempt, differences, seen
 from tests.engine.compiled.test_standard_radio import NODES, command
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 ASLEEP = {"kind": "unit-disk", "mac": "low-power-listening"}
 TIMES = ("air_time_s", "receiving_s", "listening_s", "sleeping_s")
@@ -178,7 +178,9 @@ def test_every_protocol_delivers_on_sleeping_radios_with_longer_periods():
     "mobility",
     [
         {"kind": "static"},
-        {"kind": "waypoint", "width_m": 70, "height_m": 70, "speed_m_per_s": 0.1, "step_s": 0.5},
+        long_unless(
+            False, {"kind": "waypoint", "width_m": 70, "height_m": 70, "speed_m_per_s": 0.1, "step_s": 0.5}
+        ),
     ],
     ids=["static", "moving"],
 )

@@ -261,8 +261,8 @@ def test_malformed_json_is_rejected_with_the_location_of_the_error(raw: bytes, p
     assert says in error.allowed
 
 
-def test_a_50_megabyte_scenario_document_is_rejected_before_it_is_parsed() -> None:
-    assert "50,000,000" in str(refusal(b"{" * 50_000_000))
+def test_a_scenario_document_above_5_megabytes_is_rejected_before_it_is_parsed() -> None:
+    assert "5,000,001" in str(refusal(b"{" * 5_000_001))
 
 
 def test_python_values_that_are_not_json_data_are_rejected() -> None:

@@ -14,7 +14,7 @@ from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.scenario.scenario import load_scenario
 from ringcast import Protocol, Publication, message
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4"}
 RADIOS = {
@@ -52,7 +52,7 @@ def recorded(document):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS)
-@pytest.mark.parametrize("protocol", ["managed-flooding", "mpl", "shen"])
+@pytest.mark.parametrize("protocol", ["managed-flooding", long_unless(False, "mpl"), "shen"])
 def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, radio):
     settings, step_m = RADIOS[radio]
     places = {str(v): (v % 3 * step_m, v // 3 * step_m) for v in range(9)}

@@ -27,6 +27,7 @@ from engine.run.why.answer import why
 from engine.run.why.json_data import as_json_data
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, written
+from tests.engine.support import long_unless
 
 ROOT = Path(__file__).parents[4]
 FLOODING, PSVR = "engine/protocols/flooding.py", "engine/protocols/psvr.py"
@@ -327,22 +328,32 @@ def step_with_its_lines(run):
     return ran
 
 
-RADIOS = [*((name, {"kind": "ideal"}) for name in BUILT_IN), ("psvr", {"kind": "log-distance"})]
+# Between them, these have tables, routed messages, brokers, a class, and no publications.
+USUAL = ("psvr", "hash", "brokers", "managed-flooding", "token-ring")
+RADIOS = [
+    *(long_unless(name in USUAL, name, {"kind": "ideal"}) for name in BUILT_IN),
+    ("psvr", {"kind": "log-distance"}),
+]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "radio"), RADIOS, ids=lambda x: x if isinstance(x, str) else x["kind"])
-def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, radio):
-    spec = BUILT_IN[name]
+def on_a_square(name, radio):
+    """Return a scenario in which the protocol has events to trace at 0 s, 20 s and 40 s."""
     document = {**LINE, "topology": SQUARE, "protocol": {"name": name}}
     document |= {"radio": radio, "link_selection": "off", "events": [], "duration_s": 60}
-    if "publish" in spec.services:
+    if "publish" in BUILT_IN[name].services:
         document["events"] = [
             {"t": 20, "do": "subscribe", "node": "3", "channel": "news"},
             {"t": 40, "do": "publish", "node": "0", "channel": "news"},
         ]
     if name == "managed-flooding":  # without hellos, one publication has too few events
         document["events"].append({"t": 40.1, "do": "publish", "node": "3", "channel": "news"})
+    return document
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "radio"), RADIOS, ids=lambda x: x if isinstance(x, str) else x["kind"])
+def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, radio):
+    spec, document = BUILT_IN[name], on_a_square(name, radio)
     run, counted = played(document, 0.0), Counter()
     run.watch("all")
     ids, files = run.network.ids, Files(spec)

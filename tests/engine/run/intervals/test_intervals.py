@@ -15,7 +15,7 @@ from engine.run.intervals import description
 from engine.run.intervals.watch import IntervalWatch
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 READY_S = 24
 FIRST_HOP = {"from": "0", "to": "1", "message": "PUB"}
@@ -111,8 +111,12 @@ def amber(intervals):
 
 
 def seeds(many):
-    """A few networks belong to the fast tests."""
-    return [pytest.param(range(2), id="few"), pytest.param(range(2, many), id="many", marks=pytest.mark.slow)]
+    """Divide this many random networks among the fast, the slow and the long tests."""
+    return [
+        pytest.param(range(2), id="few"),
+        pytest.param(range(2, 20), id="some", marks=pytest.mark.slow),
+        pytest.param(range(20, many), id="many", marks=pytest.mark.long),
+    ]
 
 
 @pytest.mark.parametrize("networks", seeds(150))
@@ -182,8 +186,18 @@ FAULTS = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", FAULTS)
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2", "ringps"])
+@pytest.mark.parametrize(
+    ("protocol", "fault"),
+    [
+        long_unless(
+            protocol == "psvr" or (protocol, fault) in {("psvr2", "node"), ("ringps", "ring")},
+            protocol,
+            fault,
+        )
+        for protocol in ("psvr", "psvr2", "ringps")
+        for fault in FAULTS
+    ],
+)
 def test_under_faults_the_description_says_only_what_has_happened(protocol, fault):
     """Copies need 0.4 s for a hop, so the ring is renumbered while they are in flight."""
     seen = Counter()

@@ -12,6 +12,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.compared_impostors import run_of
 from tests.engine.deliveries_under_faults import PUBLISHING, document, moments
+from tests.engine.support import long_unless
 from tests.impostors import Honest
 
 
@@ -46,7 +47,9 @@ def subsets(items):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("seed", "pair"), list(enumerate(pairs())), ids=str)
+@pytest.mark.parametrize(
+    ("seed", "pair"), [long_unless(k % 2 == 0, k, x) for k, x in enumerate(pairs())], ids=str
+)
 def test_compared_runs_report_final_metrics_over_the_same_set_of_publications(seed, pair):
     made = document(pair[0], seed)
     runs = [Run(load_scenario({**made, "protocol": {"name": name}}), judged=False) for name in pair]

@@ -8,7 +8,7 @@ import pytest
 from engine.run.measure.metrics import METRICS
 from engine.run.run import Run
 from tests.engine.run.measure.metric_cases import CASES, END_S, FAULT_S, QUIET_S, document, row_of
-from tests.engine.support import play, publish, subscribe
+from tests.engine.support import long_unless, play, publish, subscribe
 
 
 def with_events(original, *events):
@@ -57,6 +57,7 @@ def resumed_snapshot(original):
     return run
 
 
+USUAL = ("flooding", "psvr", "hash", "mft", "mpl", "managed-flooding")
 CHANGES = (ignored_request, late_subscription, longer_end, other_names, resumed_snapshot)
 MAY_BE_AFFECTED_BY = {
     # What happened to the publications, and the recovery from the fault
@@ -90,7 +91,9 @@ def original_row(case):
 
 
 @pytest.mark.parametrize("change", CHANGES)
-@pytest.mark.parametrize("case", CASES, ids=str)
+@pytest.mark.parametrize(
+    "case", [x if x.values[0][0] in USUAL else long_unless(False, *x.values) for x in CASES], ids=str
+)
 def test_a_change_affects_only_the_metrics_that_it_concerns(case, change):
     def unaffected(row):
         return {

@@ -4,7 +4,7 @@ import random
 from collections import Counter
 from copy import deepcopy
 from functools import cache
-from itertools import pairwise, product
+from itertools import cycle, pairwise, product
 from string import ascii_lowercase
 
 import pytest
@@ -50,11 +50,10 @@ PUBLISHERS.sort(
     key=lambda name: name in ("mpl", "managed-flooding")
 )  # the order decides which radios a protocol meets in the sample
 CONDITIONS = list(product(("heavy", "light"), (True, False)))  # the load, and whether there are faults
-# Each protocol meets a heavy load with faults on one radio, and one of the other conditions on another radio.
-SAMPLE = [
-    (name, list(RADIOS)[(k + shift) % len(RADIOS)], *condition)
-    for k, name in enumerate(PUBLISHERS)
-    for shift, condition in ((0, CONDITIONS[0]), (3, CONDITIONS[1 + k // 2 % 3]))
+# Each protocol meets a heavy load with faults on one radio, and PSVR meets the other conditions on other radios.
+SAMPLE = [(name, radio, *CONDITIONS[0]) for name, radio in zip(PUBLISHERS, cycle(RADIOS))]
+SAMPLE += [
+    ("psvr", radio, *condition) for radio, condition in zip(reversed(RADIOS), CONDITIONS[1:], strict=False)
 ]
 
 

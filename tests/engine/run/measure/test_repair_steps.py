@@ -12,7 +12,7 @@ from engine.run.measure.repair_steps import steps_of
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.simulation import step_log
-from tests.engine.support import document_of, play, scenario, subscribe
+from tests.engine.support import document_of, long_unless, play, scenario, subscribe
 
 LINE, RING = {"kind": "line", "n": 3}, {"kind": "ring", "n": 4}
 JUDGED = [name for name, spec in BUILT_IN.items() if spec.is_wholly_judged]
@@ -83,7 +83,9 @@ def random_fault(random, run):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", JUDGED)
+@pytest.mark.parametrize(
+    "name", [long_unless(x in ("psvr", "shen", "hash", "token-ring"), x) for x in JUDGED]
+)
 def test_the_steps_and_the_periods_without_errors_add_up_to_the_reported_healing_time(name):
     random, declared = Random(name), {p.name for p in BUILT_IN[name].all_params()}
     params = {"lease_s": 2, "forget_s": 5} if "forget_s" in declared else {}

@@ -48,20 +48,20 @@ def checked_row(run):
 )
 def test_a_unicast_to_a_failed_node_counts_with_each_retry(radio, engine):
     fail = {"t": 19.99, "do": "fail-node", "node": "1"}
-    run = simulated({"name": "single-tree"}, radio | {"retries": 3}, fail, PUBLISH, engine=engine)
+    run = simulated({"name": "psvr"}, radio | {"retries": 3}, fail, PUBLISH, engine=engine)
     assert checked_row(run)["transmissions"] == 1 + 3
 
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_an_acknowledged_unicast_counts_once(engine):
-    row = checked_row(simulated({"name": "single-tree"}, {"kind": "unit-disk"}, PUBLISH, engine=engine))
+    row = checked_row(simulated({"name": "psvr"}, {"kind": "unit-disk"}, PUBLISH, engine=engine))
     assert (row["delivered"], row["transmissions"]) == (1, 1)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
 def test_frames_that_a_full_queue_drops_do_not_count(engine):
     radio = {"kind": "unit-disk", "queue": 4}
-    row = checked_row(simulated({"name": "single-tree"}, radio, *[PUBLISH] * 10, engine=engine))
+    row = checked_row(simulated({"name": "psvr"}, radio, *[PUBLISH] * 10, engine=engine))
     assert (row["delivered"], row["dropped.busy"], row["transmissions"]) == (4, 6, 4)
 
 

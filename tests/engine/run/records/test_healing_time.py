@@ -1,7 +1,7 @@
 """Tests the definition of a healing time against a model of the manual's rules, and on every protocol."""
 
 import json
-from itertools import groupby
+from itertools import cycle, groupby, product
 from math import inf
 
 import pytest
@@ -235,7 +235,10 @@ def test_a_subscription_during_a_relapse_leaves_the_reading_with_the_fault():
 
 # --- every protocol
 
-EVERY_PROTOCOL = [(name, loss) for name in BUILT_IN for loss in (0, 0.05)]
+
+def every_protocol(*usual):
+    """Return each protocol with and without loss. All cases other than `usual` are long."""
+    return [long_unless(case in usual, *case) for case in product(BUILT_IN, (0, 0.05))]
 
 
 def with_fault(protocol, loss, seed=1):
@@ -247,7 +250,7 @@ def with_fault(protocol, loss, seed=1):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "loss"), EVERY_PROTOCOL)
+@pytest.mark.parametrize(("protocol", "loss"), every_protocol(*zip(BUILT_IN, cycle((0.05, 0)))))
 def test_a_longer_run_leaves_a_final_recovery_alone(protocol, loss):
     run = play(with_fault(protocol, loss) | {"duration_s": 400}, FAULT_S)
     final = []
@@ -286,7 +289,10 @@ def messages_and_row(document):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "loss"), EVERY_PROTOCOL)
+@pytest.mark.parametrize(
+    ("protocol", "loss"),
+    every_protocol(("psvr", 0), ("psvr", 0.05), ("spine", 0.05), ("mft", 0), ("managed-flooding", 0.05)),
+)
 def test_a_command_that_changes_no_message_changes_no_metric(protocol, loss):
     document = with_fault(protocol, loss)
     (original, before), checked = messages_and_row(document), set()

@@ -12,6 +12,7 @@ from engine.run.routes.facts import RouteFacts
 from engine.run.routes.migrations import MigrationWatch
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import long_unless
 
 FIG_4 = {"kind": "builtin", "name": "psvr-fig4"}
 
@@ -76,7 +77,7 @@ def test_a_new_subscriber_in_figure_4_takes_over_the_positions_from_the_previous
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [long_unless(k == 0, k) for k in range(3)])
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "ringps"])
 def test_on_a_random_network_exactly_the_positions_before_the_new_subscriber_change(protocol, seed):
     graph = nx.connected_watts_strogatz_graph(14, 3, 0.6, seed=seed)

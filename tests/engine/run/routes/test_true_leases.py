@@ -6,6 +6,7 @@ import pytest
 
 from engine.run.run import Run
 from tests.engine.run.routes.lease_model import Model, random_document
+from tests.engine.support import long_unless
 
 CAUSES = {"clean": "check", "update_next": "message"}
 
@@ -132,7 +133,9 @@ EXPECTED = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "seeds"), [("psvr", 8), ("ringps", 3), ("psvr2", 3), ("shen", 1)])
+@pytest.mark.parametrize(
+    ("protocol", "seeds"), [("psvr", 8), long_unless(False, "ringps", 3), ("psvr2", 3), ("shen", 1)]
+)
 def test_each_fact_agrees_with_the_nodes_after_random_unsubscriptions_and_faults(protocol, seeds):
     """Each of these 45 runs has three unsubscriptions and two faults."""
     seen = Counter()

@@ -11,6 +11,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.run.why import why_study
 from tests.engine.run.why.test_why import again
 from tests.engine.run.why.why_facts import Facts
+from tests.engine.support import long_unless
 
 FAILS_AT_S, DELAYS_S = 30, (0.5, 3.5, 5, 8)
 NETWORKS, PROTOCOLS = ("psvr-fig5", "mesh-17"), ("psvr", "shen", "hash", "rb")
@@ -47,7 +48,7 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("protocol", [long_unless(x != "rb", x) for x in PROTOCOLS])
 def test_the_observation_about_every_missed_delivery_after_a_node_failure_is_true(protocol: str) -> None:
     checked = 0
     for network in NETWORKS:
@@ -62,10 +63,9 @@ def test_the_observation_about_every_missed_delivery_after_a_node_failure_is_tru
     assert checked
 
 
-@pytest.mark.parametrize(
-    "count", [pytest.param(1, marks=pytest.mark.slow), pytest.param(None, marks=pytest.mark.long)]
-)
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [1, long_unless(False, None)])
+@pytest.mark.parametrize("protocol", [long_unless(x in ("shen", "hash"), x) for x in PROTOCOLS])
 def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
     protocol: str, count: int | None
 ) -> None:

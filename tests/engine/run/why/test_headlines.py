@@ -128,7 +128,7 @@ def test_of_several_erased_records_the_card_shows_the_record_of_the_subscriber()
     assert cause["belief"]["truth"] == "subscriber: node 3"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_movement_is_named_with_after():
     mobility = {"kind": "waypoint", "speed_m_per_s": [8, 15], "width_m": 400, "height_m": 400}
     events = [*map(subscribe, "123"), publish("0", 50)]

@@ -12,7 +12,7 @@ from engine.run.run import Run
 from engine.run.why.change_watch import Read
 from engine.run.why.origin import Origin, Start, entries, facts, in_words, origin
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import scenario
+from tests.engine.support import long_unless, scenario
 
 NODE, END_S, KEPT_S = 3, 24.0, 0.5
 
@@ -89,7 +89,9 @@ def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize(
+    "protocol", [long_unless(x in ("psvr", "hash", "mft", "mpl", "managed-flooding"), x) for x in PROTOCOLS]
+)
 def test_a_replay_confirms_which_event_is_reported_to_have_set_each_value_in_the_inspector(
     protocol: str,
 ) -> None:

@@ -15,7 +15,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.random_scenarios import case
 from tests.engine.run.why import why_study
 from tests.engine.run.why.why_facts import Facts
-from tests.engine.support import play, publish, scenario, subscribe
+from tests.engine.support import long_unless, play, publish, scenario, subscribe
 
 CASES = range(500, 800)
 PASSED_THROUGH = 1907  # a case with this rare kind of reason
@@ -129,7 +129,7 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr2", "aodv", "mft", "hash"])
+@pytest.mark.parametrize("protocol", ["psvr2", long_unless(False, "aodv"), "mft", long_unless(False, "hash")])
 @pytest.mark.parametrize(
     ("do", "did"),
     [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was removed")],
@@ -271,7 +271,7 @@ def test_a_route_explanation_names_the_routing_entry_of_each_hop_and_the_message
         assert in_words(found, run.network.names) == text
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_missed_deliveries_are_explained_by_an_outdated_ring_position_or_a_parent_cycle() -> None:
     """Freifunk's mesh in Leipzig, 8 s after a router with many others behind it has failed. No message is lost."""
     psvr = {"name": "psvr", "params": {"number_s": 0.5, "lease_s": 3, "forget_s": 8}}

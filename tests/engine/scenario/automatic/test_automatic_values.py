@@ -193,6 +193,7 @@ def test_the_automatic_duration_includes_a_late_command():
         assert started(document(workload=TRAFFIC, events=events)).scenario.duration_s == 500
 
 
+@pytest.mark.slow
 def test_the_automatic_duration_includes_a_late_movement():
     placed = {"kind": "explicit", "nodes": [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 10, "y": 0}]}
     mobility = {"kind": "trace", "paths": {"b": [[0, 10, 0], [500, 10, 0], [600, 210, 0]]}}

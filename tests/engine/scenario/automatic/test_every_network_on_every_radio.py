@@ -1,5 +1,6 @@
 """Runs every kind of network on every radio with nothing else set, and checks that Ringcast's choices work."""
 
+from itertools import product
 from typing import get_args
 
 import pytest
@@ -65,8 +66,13 @@ RADIOS = {"automatic": {}} | {
     "/".join(radio.values()): radio for model in get_args(Models) for radio in radios_of(model)
 }
 PROTOCOLS = ("flooding", "psvr", "hash", "mft")
-SAMPLE = {("geometric", "lora"), ("links", "lora"), ("line", "lora/short-fast"), ("snr", "automatic")}
-"""These combinations also run in the fast suite."""
+SAMPLE = {
+    ("geometric", "lora", "flooding"),
+    ("links", "lora", "hash"),
+    ("line", "lora/short-fast", "psvr"),
+    ("snr", "automatic", "mft"),
+}
+"""These combinations are fast tests."""
 
 WITHOUT_METRES = {"zones", "gnp", "builtin", "links", "quality"}
 DENSE = {"grid", "geometric", "weak-links"}
@@ -129,16 +135,18 @@ def problems(network, radio, protocol):
         yield f"flooding reaches {reach:.0%}"
 
 
-@pytest.mark.parametrize(
-    ("network", "radio"),
-    [
-        pytest.param(network, radio, marks=() if (network, radio) in SAMPLE else pytest.mark.slow)
-        for network in NETWORKS
-        for radio in RADIOS
-    ],
-)
-def test_a_run_with_nothing_else_set_works_or_is_refused(network, radio):
-    assert [x for protocol in PROTOCOLS for x in problems(network, radio, protocol)] == []
+def combinations():
+    """Yield all cases. The protocols take turns in the slow cases, so that these have every pair of two choices."""
+    for (i, network), (j, radio), (k, protocol) in product(*map(enumerate, (NETWORKS, RADIOS, PROTOCOLS))):
+        case = network, radio, protocol
+        is_slow = (i + j) % len(PROTOCOLS) == k or refusal(*case)  # a refusal needs no run
+        mark = pytest.mark.slow if is_slow else pytest.mark.long
+        yield pytest.param(*case, marks=() if case in SAMPLE else mark)
+
+
+@pytest.mark.parametrize(("network", "radio", "protocol"), list(combinations()))
+def test_a_run_with_nothing_else_set_works_or_is_refused(network, radio, protocol):
+    assert list(problems(network, radio, protocol)) == []
 
 
 @pytest.mark.slow
