@@ -403,12 +403,17 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
     assert counted["calls"] >= 16
     run.advance(45.0)
     assert run.digest == played(document, 45.0).digest
+    assert_hops_name_their_sends(run, saved)
+
+
+def assert_hops_name_their_sends(run, saved):
+    """Assert that each hop of each publication points to a line that sends a message."""
     for publication in run.publications:
         for hop in as_json_data(
             why(lambda _: Run(run.scenario, judged=False, saved=saved), publication, run.now)
         )["hops"]:
             if hop["rule"] is None:
-                assert spec.has_far_messages, "only routing sends without a rule"
+                assert run.protocol.has_far_messages, "only routing sends without a rule"
             else:
                 line = line_at(hop["rule"]["file"], hop["rule"]["line"])
                 assert re.search(r"(net\.(broadcast|unicast|send)|self\.all\.\w+)\(", line)
