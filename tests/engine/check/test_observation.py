@@ -137,7 +137,7 @@ def test_checker_lets_a_publisher_receive_its_own_publication_once_but_not_twice
         assert fails(document)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_shrinking_removes_a_repeated_message_exchange_from_a_counterexample():
     """Two versions of an interest chase each other round a triangle, and leave a cycle of routes."""
     name = add(load_answer("reverse.py", REVERSE_PATHS, BUILT_IN.values()))[-1].name

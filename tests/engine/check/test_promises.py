@@ -6,6 +6,10 @@ import pytest
 
 from engine.registry import PROTOCOLS
 from tests.engine.check.promises import check_choices, check_defaults
+from tests.engine.support import long_unless
+
+DEAR = ("brokers", "psvr2", "rb", "ringps", "shen", "single-tree", "source-trees", "spine")
+"""The protocols whose random parameters only `./test long` checks."""
 
 
 @pytest.mark.slow
@@ -16,7 +20,7 @@ def test_each_protocol_meets_its_delivery_guarantees_with_default_parameters(nam
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", PROTOCOLS)
+@pytest.mark.parametrize("name", [long_unless(name not in DEAR, name) for name in PROTOCOLS])
 def test_each_protocol_meets_its_delivery_guarantees_with_random_parameters(name):
     check_choices(name, range(2 if name == "mpl" else 4))
 
