@@ -59,30 +59,18 @@ def resumed_snapshot(original):
 
 USUAL = ("flooding", "psvr", "hash", "mft", "mpl", "managed-flooding")
 CHANGES = (ignored_request, late_subscription, longer_end, other_names, resumed_snapshot)
-MAY_BE_AFFECTED_BY = {
-    # What happened to the publications, and the recovery from the fault
-    (): "delivery_ratio delivery_of_published delivery_of_routed delay_s last_delivery_s late_ratio hops_per_delivery "
-    "most_hops hops publications unfinished kept missed on_its_way out_of_reach expected delivered subscribed received "
-    "cut_off routed duplicates overflows transmissions transmissions_per_publication transmissions_per_delivery "
-    "healed_s stabilised_s stabilised_rounds missed_while_healing worst_s worst_why",
-    (longer_end,): "end_s briefly_on",
-    # A subscription makes the top layer wrong for a moment.
-    (late_subscription,): "legitimate_s",
-    # Control messages, and the state that they maintain
-    (
-        late_subscription,
-        longer_end,
-    ): "all_messages_per_publication sent sent_by travel "
-    "dropped events upkeep upkeep_per_s subscription_upkeep_per_s transmissions_per_subscription bytes bytes_for "
-    "most_bytes air_time_s most_air_time_s energy_j most_energy_j listening_j memory records wrong count mean "
-    "most_air_time_share least_battery_days mean_channel_utilisation most_channel_utilisation "
-    "mean_radio_on_share most_radio_on_share total_energy_j all_transmissions",
+OF_CONTROL = (late_subscription, longer_end)
+"""The changes that affect control messages, and the state that these maintain."""
+EXCEPTIONS = {
+    "end_s": (longer_end,),
+    "briefly_on": (longer_end,),
+    "legitimate_s": (late_subscription,),  # a subscription makes the top layer wrong for a moment
+    "events": OF_CONTROL,
+    "worst_s": (),
+    "worst_why": (),
 }
-AFFECTING = {name: changes for changes, names in MAY_BE_AFFECTED_BY.items() for name in names.split()}
-
-
-def test_each_metric_says_which_changes_may_affect_it():
-    assert AFFECTING.keys() == {metric.name for metric in METRICS} | {"worst_s", "worst_why"}
+# No change affects what happened to the publications, or the recovery from the fault.
+AFFECTING = {x.name: OF_CONTROL if x.covers in ("time", "state") else () for x in METRICS} | EXCEPTIONS
 
 
 @cache
