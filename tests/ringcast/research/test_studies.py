@@ -36,7 +36,7 @@ def test_the_control_overhead_study_counts_the_bytes_of_lists_in_messages(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2", "token-ring"])
+@pytest.mark.parametrize("protocol", [long_unless(x == "psvr", x) for x in ("psvr", "psvr2", "token-ring")])
 def test_the_convergence_study_finds_that_every_case_becomes_legitimate(protocol: str) -> None:
     outcome = study("convergence", 12, protocol)
     assert outcome.failed == []
