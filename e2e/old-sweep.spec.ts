@@ -32,7 +32,11 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await page.goto(`${ownServer.url}/sweep/${ID}`)
   const note = page.getByTestId('other-engine')
   await expect(note).toContainText('from engine 2.0.1 or older')
-  await expect(note).toContainText('old definition of the delivery ratio')
+  const flaws = page.getByText('old definition of the delivery ratio')
+  await expect(flaws).toBeHidden()
+  await page.getByText('Some metrics have an old definition').click()
+  await expect(flaws).toBeVisible()
+  await page.getByText('Some metrics have an old definition').click()
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
 
   await test.step('the warning about 127.0.0.1 waits until somebody copies the link', async () => {

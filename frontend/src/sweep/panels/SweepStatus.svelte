@@ -144,7 +144,7 @@
 {#if job?.outdated}
   <p class="note" role="note" data-testid="other-engine">
     <b>These results are from engine {job.engine}.</b>
-    This server has another version, which may give other results. {job.format_warning}
+    This server has another version, which may give other results.
     <button
       class="link"
       title="The old results are kept."
@@ -154,6 +154,12 @@
       Run again
     </button>
   </p>
+  {#if job.format_warning}
+    <details>
+      <summary class="note warned">Some metrics have an old definition</summary>
+      <p class="note">{job.format_warning}</p>
+    </details>
+  {/if}
 {/if}
 <ErrorMessage problem={result.actionError} />
 
