@@ -140,7 +140,7 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
 
 test.use({ reducedMotion: 'reduce' })
 
-test('axe finds no accessibility violation in any view @slow @covers:accessibility', async ({ page }) => {
+test('axe finds no accessibility violation in any view @slow', async ({ page }) => {
   test.slow()
   await openMesh(page)
   await speed(page, 20)
@@ -156,9 +156,7 @@ test('axe finds no accessibility violation in any view @slow @covers:accessibili
   }
 })
 
-test('axe finds no accessibility violation in the result and the form of a sweep @slow @covers:accessibility', async ({
-  page,
-}) => {
+test('axe finds no accessibility violation in the result and the form of a sweep @slow', async ({ page }) => {
   await page.goto(`/sweep/${RELEASED_SWEEP}`)
   await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
   await page.getByRole('button', { name: '2 protocols' }).click()

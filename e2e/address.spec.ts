@@ -94,7 +94,7 @@ test('the address reproduces the run and the view @slow', async ({ page, context
   })
 })
 
-test('Back returns to the selected link, and an entry of version 2.2.0 still opens @slow @covers:released', async ({
+test('Back returns to the selected link, and an entry of version 2.2.0 still opens @slow', async ({
   page,
 }) => {
   await openSession(page, { ...MESH, topology: { kind: 'line', n: 3 }, events: [] })

@@ -33,9 +33,7 @@ const COLLISION = /C cannot hear A sending.*At B, their signals differ by 1\.8\s
 
 test.use({ reducedMotion: 'reduce' })
 
-test('the air view and the card of Why? explain a collision of hidden terminals @slow @covers:views', async ({
-  page,
-}) => {
+test('the air view and the card of Why? explain a collision of hidden terminals @slow', async ({ page }) => {
   const [chart, said] = [drawer(page).getByTestId('air-chart'), page.getByTestId('air-sentence')]
   await openSession(page, HIDDEN)
   await stepTo(page, 4)

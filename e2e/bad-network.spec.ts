@@ -41,7 +41,7 @@ const comeOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatc
 
 test.use({ reducedMotion: 'reduce' })
 
-test('no vote is lost silently or counts twice, whatever fails @slow @covers:classroom', async ({
+test('no vote is lost silently or counts twice, whatever fails @slow', async ({
   page,
   context,
   ownServer,
@@ -336,7 +336,7 @@ test('a viewer whose later script hangs or fails sees the run, votes, and is tol
   expect(errors).toEqual([])
 })
 
-test('the class stays with a presenter who reloads, or whose connection fails @slow @covers:classroom', async ({
+test('the class stays with a presenter who reloads, or whose connection fails @slow', async ({
   page,
   context,
   ownServer,

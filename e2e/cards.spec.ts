@@ -74,9 +74,7 @@ async function clickMessage(page: Page, from: string, to: string, above = 0): Pr
   await page.mouse.click(x, y - above)
 }
 
-test('a card opens in the heading of the map, and Details opens the drawer @slow @covers:views', async ({
-  page,
-}) => {
+test('a card opens in the heading of the map, and Details opens the drawer @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.setViewportSize({ width: 1440, height: 900 })
   await openSession(page, RING)

@@ -128,7 +128,7 @@ test('each compared run explains its publications and shows the state of its nod
   await expect(await openCondition(page, 'Radio')).toBeInViewport({ ratio: 1 })
 })
 
-test('the Compare button adds runs with other parameters or radios, and keeps other changes @slow @covers:views', async ({
+test('the Compare button adds runs with other parameters or radios, and keeps other changes @slow', async ({
   page,
 }) => {
   await openSession(page, { ...TWO_TRACKS, protocol: { name: 'psvr' }, compare: [] })

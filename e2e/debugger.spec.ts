@@ -150,7 +150,7 @@ test('a dropped message runs no rule, and Undo returns to the latest rule @long'
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
 })
 
-test('a counterexample runs to its failure and explains it @slow @covers:views', async ({ page }) => {
+test('a counterexample runs to its failure and explains it @slow', async ({ page }) => {
   const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
   const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }
   await openSession(page, { ...LINE, events, expect: expected })
@@ -173,7 +173,8 @@ test('a counterexample runs to its failure and explains it @slow @covers:views',
 })
 
 test.describe('with Python', () => {
-  test.use({ python: true })
+  // The template may have changed since a release last archived it.
+  test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
 
   test('Play, a step and Deliver run the code in the editor, and a reload offers it again @long', async ({
     page,

@@ -35,7 +35,7 @@ for (const [host, tag] of [
     await findAndRun(page)
   })
 
-test('search and embedded runs work in documentation that is opened from the disk @slow @covers:views', async ({
+test('search and embedded runs work in documentation that is opened from the disk @slow', async ({
   page,
   staticHost,
 }) => {

@@ -40,7 +40,7 @@ async function middleOf(what: Locator): Promise<Point> {
 }
 
 test(
-  'Fig. 5 is drawn in at most 15 gestures, then run, shared, saved and swept @slow @covers:views',
+  'Fig. 5 is drawn in at most 15 gestures, then run, shared, saved and swept @slow',
   { tag: '@static' },
   async ({ page, context, withoutServer }) => {
     // Each click, drag and key from the first screen to the run, as the browser sees them.

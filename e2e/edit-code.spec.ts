@@ -56,7 +56,7 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
 
 test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//], reducedMotion: 'reduce' })
 
-test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow @covers:views', async ({
+test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow', async ({
   page,
   context,
 }, info) => {
@@ -98,7 +98,9 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 
   await followLink(page, GRID)
   await expect(codeField(page)).toBeHidden()
-  const { adding, line } = await psvr(page)
+  const { text: original, adding, line } = await psvr(page)
+  // A link holds a patch only if a release has archived its original.
+  await page.route('**/api/originals/psvr/*', (route) => route.fulfill({ json: original }))
   const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
   await openEditor(page)
   await expect(fileButton(page)).toContainText('my-psvr.py')
@@ -239,7 +241,7 @@ test.describe('without Python', () => {
     await expect(page.getByTestId('caution')).toBeHidden()
   })
 
-  test('drafts survive a reload, a second tab, a reset and a newer original @slow @covers:stored-data', async ({
+  test('drafts survive a reload, a second tab, a reset and a newer original @slow', async ({
     page,
     context,
   }) => {

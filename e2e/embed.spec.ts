@@ -12,9 +12,7 @@ async function openSlide(page: Page, html: string): Promise<void> {
   await page.goto(pathToFileURL(file).href)
 }
 
-test('the embed code shows the same moment in a slide, with the chosen panels @slow @covers:views', async ({
-  page,
-}) => {
+test('the embed code shows the same moment in a slide, with the chosen panels @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.keyboard.press('Space')

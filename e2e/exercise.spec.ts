@@ -24,9 +24,7 @@ test('in a lesson, Code opens the lesson’s protocol and not the draft of an ex
   await expect(fileButton(page)).toContainText('psvr.py')
 })
 
-test('a student fails an exercise, looks at the failing run, and solves it @slow @covers:views', async ({
-  page,
-}) => {
+test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
   test.setTimeout(300_000)
   await openSession(page, MESH)
   const panel = await openLesson(page, 'Write flooding')

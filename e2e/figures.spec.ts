@@ -3,7 +3,7 @@ import { test } from './fixtures.ts'
 import { expect, openMesh, showView, until } from './page.ts'
 import { compareWith } from './setup.ts'
 
-test('a comparison shows its metrics, and offers a sweep of the same runs with other seeds @slow @covers:views', async ({
+test('a comparison shows its metrics, and offers a sweep of the same runs with other seeds @slow', async ({
   page,
 }) => {
   await openMesh(page)

@@ -184,9 +184,7 @@ test('a map with link qualities can be run with its measured loss and only its l
   await until(page, () => (window.ringcast.dropped['loss'] ?? 0) > 0)
 })
 
-test('a file that is dropped on the page opens, as a network or as a run @slow @covers:views', async ({
-  page,
-}) => {
+test('a file that is dropped on the page opens, as a network or as a run @slow', async ({ page }) => {
   await page.keyboard.press('Escape')
   await expect(setupPanel(page)).toBeHidden()
   await dropFile(page, 'path.edges', 'a b\nb c\n')

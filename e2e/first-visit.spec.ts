@@ -35,7 +35,7 @@ const MOST_BYTES = { index: 267_000, later: 243_000 }
 /** Each script is a request that can hang on a bad network. */
 const MOST_SCRIPTS = 10
 
-test('a first visit immediately shows a running network @slow @covers:views', async ({ page }) => {
+test('a first visit immediately shows a running network @slow', async ({ page }) => {
   await page.goto('/')
   const opened = await page.evaluate(() => performance.now())
   await live(page)

@@ -38,9 +38,7 @@ async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
   }
 }
 
-test('a student holds, drops and delivers single copies, and undoes that @slow @covers:views', async ({
-  page,
-}) => {
+test('a student holds, drops and delivers single copies, and undoes that @slow', async ({ page }) => {
   await pauseAtBoth(page)
   await rested(page)
   const first = rows(page).filter({ has: button(page, 'Hold PUB from node 1 to node 2') })

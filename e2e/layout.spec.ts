@@ -130,9 +130,7 @@ test.beforeEach(async ({ page }) => {
   })
 })
 
-test('the layout check finds planted faults, and allows scrolling and open menus @slow @covers:layout', async ({
-  page,
-}) => {
+test('the layout check finds planted faults, and allows scrolling and open menus @slow', async ({ page }) => {
   await openFigure(page)
   await rested(page)
   await expect.poll(() => coveredOrCut(page)).toEqual([])
@@ -199,9 +197,7 @@ test('the layout check finds planted faults, and allows scrolling and open menus
 test.describe('a newcomer', () => {
   test.use({ newcomer: true, viewport: { width: 1024, height: 768 } })
 
-  test('sees nothing covered or cut off in any step of the introduction @slow @covers:layout', async ({
-    page,
-  }) => {
+  test('sees nothing covered or cut off in any step of the introduction @slow', async ({ page }) => {
     await page.goto('/')
     const call = page.getByRole('button', { name: 'See how PSVR works' })
     await expect(call).toBeEnabled()
@@ -227,7 +223,7 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('a run on Leipzig has few controls, fills most of the window, and has nothing covered @slow @covers:layout', async ({
+test('a run on Leipzig has few controls, fills most of the window, and has nothing covered @slow', async ({
   page,
 }) => {
   await page.goto('/')
@@ -267,7 +263,7 @@ test('a run on Leipzig has few controls, fills most of the window, and has nothi
   await expectUncovered(page, 'Present on a phone', [[390, 844]], [button(page, 'Exit')])
 })
 
-test('nothing is covered with a caption, a selection, Present mode or the Code view @slow @covers:layout', async ({
+test('nothing is covered with a caption, a selection, Present mode or the Code view @slow', async ({
   page,
 }) => {
   await openFigure(page)
@@ -297,7 +293,7 @@ test('nothing is covered with a caption, a selection, Present mode or the Code v
   await expectPresented(page, 'the form of a poll', [ask, form.getByRole('button', { name: 'Hide a fault' })])
 })
 
-test('long names and a warning are not covered, and a lesson closes the code and the warning @slow @covers:layout', async ({
+test('long names and a warning are not covered, and a lesson closes the code and the warning @slow', async ({
   page,
 }) => {
   await openSession(page, {
@@ -330,7 +326,7 @@ test('long names and a warning are not covered, and a lesson closes the code and
   expect(await page.getByText(/This run has (a )?warning/).count()).toBe(0)
 })
 
-test('nothing is covered in a past moment, with the events or totals open, or with a hint @slow @covers:layout', async ({
+test('nothing is covered in a past moment, with the events or totals open, or with a hint @slow', async ({
   page,
 }) => {
   await openFigure(page)
@@ -354,7 +350,7 @@ test('nothing is covered in a past moment, with the events or totals open, or wi
   await expectBothUncovered(page, 'a hint beside a tree')
 })
 
-test('nothing is covered in comparisons of two and four runs @slow @covers:layout', async ({ page }) => {
+test('nothing is covered in comparisons of two and four runs @slow', async ({ page }) => {
   await openFigure(page)
   for (const [k, title] of ['Flooding', 'RingPS', 'Shen'].entries()) {
     await compareWith(page, title)
@@ -373,7 +369,7 @@ test('nothing is covered in comparisons of two and four runs @slow @covers:layou
   await expectPresented(page, 'a comparison', [paneSwitch(page), page.getByTestId('compared').last()])
 })
 
-test('nothing is covered in four runs with mobile nodes, their brokers and their routes @slow @covers:layout', async ({
+test('nothing is covered in four runs with mobile nodes, their brokers and their routes @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
@@ -399,7 +395,7 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   expect(4 + ((await xOf('s1')) - (await xOf('p'))) / pixelsPerMetre).toBeGreaterThan(154)
 })
 
-test('the ring of one of four runs is legible beside the code @slow @covers:layout', async ({ page }) => {
+test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {
   await openFigure(page)
   await compareAll(page, ['Flooding', 'RingPS', 'Shen'])
   await showPane(page, 'overlay')
@@ -420,9 +416,7 @@ test('the ring of one of four runs is legible beside the code @slow @covers:layo
   }
 })
 
-test('the story line stays visible beside the code, and the ring stays large @slow @covers:layout', async ({
-  page,
-}) => {
+test('the story line stays visible beside the code, and the ring stays large @slow', async ({ page }) => {
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Check')).toBeVisible()
@@ -444,7 +438,7 @@ test('the story line stays visible beside the code, and the ring stays large @sl
   }
 })
 
-test('nothing is covered in a lesson, also with its code @slow @covers:layout', async ({ page }) => {
+test('nothing is covered in a lesson, also with its code @slow', async ({ page }) => {
   await page.goto('/#lesson.leases')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
   await expectSteady(page, 'B')
@@ -478,7 +472,7 @@ async function textsOf(page: Page): Promise<Locator[]> {
   return step.locator('h2, .text > p, label').filter({ visible: true }).all()
 }
 
-test('nothing is covered in a presented lesson with a poll, a challenge or messages in flight @slow @covers:layout', async ({
+test('nothing is covered in a presented lesson with a poll, a challenge or messages in flight @slow', async ({
   page,
 }) => {
   await page.goto('/#lesson.why-a-ring.3')
@@ -505,7 +499,7 @@ test('nothing is covered in a presented lesson with a poll, a challenge or messa
   await expectPresented(page, 'the messages in flight', [...(await textsOf(page)), ...challenge, hold])
 })
 
-test('nothing is covered in an exercise @slow @covers:layout', async ({ page }) => {
+test('nothing is covered in an exercise @slow', async ({ page }) => {
   await page.goto('/#lesson.mend-the-rule')
   await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
   const needs = [button(page, 'Check'), page.locator('.cm-editor')]
@@ -517,7 +511,7 @@ test('nothing is covered in an exercise @slow @covers:layout', async ({ page }) 
   ])
 })
 
-test('nothing is covered in the form and the result of a sweep @slow @covers:layout', async ({ page }) => {
+test('nothing is covered in the form and the result of a sweep @slow', async ({ page }) => {
   await openSession(page, MESH)
   await openSweepPage(page)
   await expect(page.getByRole('region', { name: 'Ask about your run' })).toBeVisible()
@@ -543,7 +537,7 @@ test('nothing is covered in the form and the result of a sweep @slow @covers:lay
   await expectUncovered(page, 'the result of a sweep')
 })
 
-test('no node moves when a caption or a selection comes or goes, and the actions appear once @slow @covers:layout', async ({
+test('no node moves when a caption or a selection comes or goes, and the actions appear once @slow', async ({
   page,
 }) => {
   await openFigure(page)
@@ -559,9 +553,7 @@ test('no node moves when a caption or a selection comes or goes, and the actions
   await switchOff(page, 'e')
 })
 
-test('a viewer switches the pictures, and finds the digest with the totals @slow @covers:layout', async ({
-  page,
-}) => {
+test('a viewer switches the pictures, and finds the digest with the totals @slow', async ({ page }) => {
   await openFigure(page)
   const viewer = await watcherOf(page)
   const pictures = (): Promise<(string | null)[]> =>
@@ -584,9 +576,7 @@ test('a viewer switches the pictures, and finds the digest with the totals @slow
   await expect(viewer.getByTestId('events')).toHaveText(/^[\d,]+ events/)
 })
 
-test('the picture switch, legend entries and Fit appear only where they apply @slow @covers:layout', async ({
-  page,
-}) => {
+test('the picture switch, legend entries and Fit appear only where they apply @slow', async ({ page }) => {
   const open = (name: string): Promise<void> =>
     openSession(page, {
       version: 1,

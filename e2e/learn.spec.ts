@@ -10,7 +10,7 @@ test.use({ expectedErrors: [/404.*\/api\/lessons\/nonsense/] })
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('opens Learn by its address, and finds the examples, the protocols and the introduction @slow @covers:views', async ({
+  test('opens Learn by its address, and finds the examples, the protocols and the introduction @slow', async ({
     page,
   }) => {
     await page.goto('/#learn')

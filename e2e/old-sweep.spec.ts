@@ -22,7 +22,7 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('an old sweep names its engine, shows runs that did not heal, and is run again @slow @covers:released', async ({
+test('an old sweep names its engine, shows runs that did not heal, and is run again @slow', async ({
   page,
   ownServer,
 }) => {

@@ -13,9 +13,7 @@ const EXAMPLES = [
   ['flood', null],
 ] as const
 
-test('the structure that the protocol builds is drawn beside the network @slow @covers:views', async ({
-  page,
-}) => {
+test('the structure that the protocol builds is drawn beside the network @slow', async ({ page }) => {
   for (const [name, title] of EXAMPLES) {
     await openExampleFile(page, name)
     const picture = page.locator('[data-picture=overlay]')

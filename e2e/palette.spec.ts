@@ -30,9 +30,7 @@ const OLD_NAMES = {
   'See PSVR': 'See PSVR as published',
 }
 
-test('the palette lists, finds and runs commands, and finds nodes and links @slow @covers:views', async ({
-  page,
-}) => {
+test('the palette lists, finds and runs commands, and finds nodes and links @slow', async ({ page }) => {
   await openSession(page, MESH)
   const button = page.getByRole('button', { name: 'Actions and search' })
 

@@ -133,7 +133,7 @@ test('the list of all branches reaches the oldest branch, and deletes the unname
   await expect(page.getByRole('list', { name: 'Branches' })).toHaveCount(0)
 })
 
-test('the keyboard alone seeks back and forward, undoes and redoes @slow @covers:views', async ({ page }) => {
+test('the keyboard alone seeks back and forward, undoes and redoes @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.locator('[data-picture=network]').focus()

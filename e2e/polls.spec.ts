@@ -70,9 +70,7 @@ test('the audience votes for a link, and the presenter cuts it @long', async ({ 
   await expect(poll(student)).toBeHidden()
 })
 
-test('a lecturer gives a lesson with a clicker, and the phones follow and vote @slow @covers:classroom', async ({
-  page,
-}) => {
+test('a lecturer gives a lesson with a clicker, and the phones follow and vote @slow', async ({ page }) => {
   const { steps } = (await (await page.request.get('/api/lessons/why-a-ring')).json()) as Lesson
   const title = (of: Page, step: number): Locator =>
     of.getByRole('heading', { name: steps[step]!.title, exact: true })

@@ -8,7 +8,7 @@ import { sentence } from './story.ts'
 const lightOf = (page: Page): Locator =>
   page.getByRole('region', { name: 'Network' }).getByTestId('spotlight')
 
-test('the key T starts Present mode, with large text and a spotlight that viewers also see @slow @covers:views', async ({
+test('the key T starts Present mode, with large text and a spotlight that viewers also see @slow', async ({
   page,
 }) => {
   await openMesh(page)

@@ -6,7 +6,7 @@ import { patch, runsIdentically } from './releasedPatch.ts'
 test.use({ python: true })
 
 test(
-  'a link with a patch from version 2.1.0 runs after its original was rewritten @covers:released',
+  'a link with a patch from version 2.1.0 runs after its original was rewritten',
   { tag: '@slow' },
   async ({ page }) => {
     test.setTimeout(300_000)

@@ -110,7 +110,7 @@ test('the accessible description of a structure without a size begins with a wor
   await expect(page.locator('[data-picture=overlay]')).toHaveAccessibleDescription(/^\w/)
 })
 
-test('nodes and links are failed and restored on the ring @slow @covers:views', async ({ page }) => {
+test('nodes and links are failed and restored on the ring @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openFigure(page)
   await showPane(page, 'overlay')

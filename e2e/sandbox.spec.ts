@@ -150,7 +150,7 @@ function notePorts(): void {
 test.use({ python: true, expectedErrors: [/from-edited-code|404.*\/page\//] })
 test.describe.configure({ timeout: 300_000 })
 
-test('edited code reaches neither tokens, storage nor the server @firefox @slow @covers:sandbox', async ({
+test('edited code reaches neither tokens, storage nor the server @firefox @slow', async ({
   page,
   server,
 }) => {
@@ -317,7 +317,7 @@ test.describe('on a static host', () => {
   })
 })
 
-test('the standalone HTML file runs a released patch, confines code, and stops an endless loop @firefox @slow @covers:released', async ({
+test('the standalone HTML file runs a released patch, confines code, and stops an endless loop @firefox @slow', async ({
   page,
   server,
   staticHost,

@@ -165,7 +165,7 @@ async function scenarioOf(page: Page): Promise<object> {
   return (await (await page.request.get(`/api/sessions/${id}/scenario`)).json()) as object
 }
 
-test('the changes of all sections go into one run @slow @covers:views', async ({ page }) => {
+test('the changes of all sections go into one run @slow', async ({ page }) => {
   await pause(page)
   const panel = await selectProtocol(page, 'Flooding')
   await openCondition(page, 'Radio')

@@ -193,7 +193,7 @@ test('others on the network can open the links, and copy them without a clipboar
   expect(await student.evaluate(() => getSelection()?.toString())).toBe(watch)
 })
 
-test('a watcher sees the run, cannot act on it, can fork it, and comes back @slow @covers:views', async ({
+test('a watcher sees the run, cannot act on it, can fork it, and comes back @slow', async ({
   page,
   browser,
   baseURL,

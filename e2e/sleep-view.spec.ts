@@ -27,7 +27,7 @@ const SCENARIO = {
   duration_s: 600,
 }
 
-test('a comparison of sleeping radios shows the batteries of the report, and both air views @slow @covers:views', async ({
+test('a comparison of sleeping radios shows the batteries of the report, and both air views @slow', async ({
   page,
 }) => {
   await openSession(page, SCENARIO)

@@ -47,7 +47,7 @@ async function expectRecovery(page: Page, wifi: FailingProxy, mode: 'refuse' | '
   await expect.poll(arrived, { timeout: PYTHON_MS }).toBeGreaterThan(before)
 }
 
-test('on a slow link, a copy opens on the server, or else in the browser despite interruptions @slow @covers:classroom', async ({
+test('on a slow link, a copy opens on the server, or else in the browser despite interruptions @slow', async ({
   page,
   context,
   ownServer,

@@ -84,7 +84,7 @@ test('the standalone HTML file opens from the disk, keeps its run, and shares li
   })
 })
 
-test('a link from a server opens in the standalone HTML file, where a fault heals @firefox @slow @covers:views', async ({
+test('a link from a server opens in the standalone HTML file, where a fault heals @firefox @slow', async ({
   page,
   server,
   staticHost,

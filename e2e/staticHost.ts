@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 
 const ROOT = resolve(import.meta.dirname, '..')
-/** `./test` and `make page` build it. */
+/** `make setup` and `./test slow` build it. */
 export const PAGE_FILE = join(ROOT, 'build', 'ringcast.html')
 const TYPES: Record<string, string> = {
   '.css': 'text/css',

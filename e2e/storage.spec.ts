@@ -53,9 +53,7 @@ test('without storage, a challenge is solved, and a run is resumed, given a faul
   await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
 })
 
-test('without storage, a student votes, makes a copy and goes back to watching @slow @covers:classroom', async ({
-  page,
-}) => {
+test('without storage, a student votes, makes a copy and goes back to watching @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   const errors: Error[] = []

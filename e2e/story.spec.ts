@@ -27,9 +27,7 @@ const { scenario } = JSON.parse(
 
 const CUT = /^You cut e–c \d\.\d s ago\.\s+Not healed yet\.\s*$/
 
-test('the story line reports a cut link, the missed publication and the healing @slow @covers:views', async ({
-  page,
-}) => {
+test('the story line reports a cut link, the missed publication and the healing @slow', async ({ page }) => {
   await openSession(page, scenario)
   await expect(sentence(page)).toHaveText('The run is paused at its start.')
   const map = page.getByRole('application', { name: 'Network', exact: true })

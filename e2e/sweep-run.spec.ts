@@ -13,7 +13,7 @@ const drawn = (page: Page) => page.evaluate(() => window.ringcast.drawnNodes().l
 
 test.use({ privateServer: true }) // the released sweep is opened from the list
 
-test('one session replays the chosen runs, and the run in Play stays as it is @slow @covers:views', async ({
+test('one session replays the chosen runs, and the run in Play stays as it is @slow', async ({
   page,
   server,
 }) => {

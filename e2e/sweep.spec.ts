@@ -58,9 +58,7 @@ test.use({ reducedMotion: 'reduce' })
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
-  test('runs, draws its chart, and opens the run of a dot with the same digest @slow @covers:sweep-button', async ({
-    page,
-  }) => {
+  test('runs, draws its chart, and opens the run of a dot with the same digest @slow', async ({ page }) => {
     await openSession(page, SCENARIO)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
@@ -137,9 +135,7 @@ test.describe('a sweep', () => {
     await expect(picked).toHaveAttribute('data-digest', `${digest}`)
   })
 
-  test('answers a ready question after two clicks, also after a reload @slow @covers:sweep-button', async ({
-    page,
-  }) => {
+  test('answers a ready question after two clicks, also after a reload @slow', async ({ page }) => {
     const events = [{ t: 0, do: 'fail-node', node: '3' }]
     await openSession(page, { ...SCENARIO, workload: undefined, events })
 

@@ -20,9 +20,7 @@ const SCENARIO = {
 // The bare address asks for a simulation first.
 test.use({ expectedErrors: [/status of 403/] })
 
-test('a click kills a process of a testbed, and nothing offers a replay @slow @covers:real-nodes', async ({
-  page,
-}) => {
+test('a click kills a process of a testbed, and nothing offers a replay @slow', async ({ page }) => {
   const command = ['-m', 'ringcast', 'testbed', '-', '--serve', '--port', '0']
   const testbed = spawn(join(ROOT, '.venv/bin/python'), command, { cwd: ROOT })
   const ended = once(testbed, 'exit')

@@ -104,9 +104,7 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
   await expect(explanation(page).getByRole('heading')).toHaveText(/4 missed/)
 })
 
-test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @slow @covers:views', async ({
-  page,
-}) => {
+test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @slow', async ({ page }) => {
   await openSession(page, FIGURE)
   await stepTo(page, 35)
   await play(page)

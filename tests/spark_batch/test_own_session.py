@@ -91,7 +91,6 @@ json.dump(result, sys.stdout)
 
 
 @pytest.mark.slow
-@pytest.mark.covers("spark")
 def test_a_script_sweeps_on_its_own_session_of_a_spark_distribution_and_leaves_the_session_unchanged(
     tmp_path,
 ):

@@ -17,7 +17,6 @@ SWEEP_PAGE = (DOCS / "sweep-documents.md").read_text("utf-8")
 @pytest.mark.filterwarnings(
     "ignore:graph. the links' weight"
 )  # the karate club has weights, as the page says
-@pytest.mark.covers("guides")
 def test_the_examples_in_the_python_manual_print_their_documented_output(
     session, tmp_path, monkeypatch, capsys
 ):

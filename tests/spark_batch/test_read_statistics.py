@@ -73,7 +73,6 @@ def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summar
 
 
 @pytest.mark.parametrize("path", [path for path in FOLDERS if Folder(path).done], ids=name_of)
-@pytest.mark.covers("released")
 def test_folders_of_released_versions_give_their_stored_statistics(path):
     found = ringcast.read_sweep(path)
     assert_statistics(found, Folder(path).read_summary(), ["unhealed"] * (Folder(path).versions().format > 1))

@@ -218,7 +218,6 @@ def test_every_network_is_still_selectable_after_a_radio_and_a_protocol_were_sel
     "radio",
     [long_unless(x["kind"] != "lora" or title == "LoRa Long Fast", title) for title, x in RADIOS.items()],
 )
-@pytest.mark.covers("choices")
 def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selection(user, radio):
     topology = NETWORKS["file with qualities"] if radio == "As measured" else SMALL
     for name in BUILT_IN:

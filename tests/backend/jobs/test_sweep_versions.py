@@ -65,7 +65,6 @@ def resume(folder):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_resubmitting_an_old_engines_sweep_creates_a_new_sweep_and_keeps_the_old_results(old, tmp_path):
     before, document = files(old), old.sweep().plain
     with serving(settings_for(tmp_path)) as server:
@@ -86,7 +85,6 @@ def test_resubmitting_an_old_engines_sweep_creates_a_new_sweep_and_keeps_the_old
 
 @pytest.mark.slow
 @pytest.mark.parametrize("state", ["running", "queued", "cancelled"])
-@pytest.mark.covers("released")
 def test_an_upgraded_server_does_not_resume_a_sweep_of_the_old_engine(old, own_server, tmp_path, state):
     interrupt(old)
     before, store = files(old), Store(tmp_path / "data")
@@ -102,7 +100,6 @@ def test_an_upgraded_server_does_not_resume_a_sweep_of_the_old_engine(old, own_s
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", [OLD, "9.0.0"])
-@pytest.mark.covers("released")
 def test_resume_refuses_a_sweep_that_another_engine_version_began(old, engine):
     interrupt(old)
     if engine != OLD:
@@ -116,7 +113,6 @@ def test_resume_refuses_a_sweep_that_another_engine_version_began(old, engine):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_resuming_a_complete_old_sweep_reports_the_engine_version_of_its_results(old):
     before, done = files(old), resume(old)
     assert (done.returncode, done.stdout) == (0, f"6 runs of 2 points: {old.path}\n")
@@ -129,7 +125,6 @@ def test_resuming_a_complete_old_sweep_reports_the_engine_version_of_its_results
 @pytest.mark.parametrize(("version", "number"), [("2.1.0", 2), ("2.2.0", 3)])
 @pytest.mark.parametrize("is_pre_release", [False, True])
 @pytest.mark.parametrize("with_versions", [True, False])
-@pytest.mark.covers("released")
 def test_results_in_an_old_format_can_be_exported_but_not_resumed(
     tmp_path, version, number, is_pre_release, with_versions
 ):

@@ -39,7 +39,6 @@ def test_a_real_node_refuses_exactly_the_protocols_that_need_global_knowledge():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", SERVING)
-@pytest.mark.covers("real-nodes")
 def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protocol):
     # As a client, node 3 could hear both halves of the ring, and stay silent.
     params = {"routers": ["host 3"], "slot_s": 0.005} if protocol == "managed-flooding" else None

@@ -43,7 +43,6 @@ def scenario(protocol="psvr2", events=(), **more):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("real-nodes")
 def test_a_line_from_standard_input_crosses_three_node_processes(tmp_path):
     key = str(tmp_path / "mesh.key")
     assert main(["key", key]) == 0
@@ -264,7 +263,6 @@ def delivers(run):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("real-nodes")
 def test_a_testbed_recovers_from_injected_faults_and_leaves_no_process_running():
     subscribe = {"t": 0, "do": "subscribe", "node": "3", "channel": "news"}
     with testbed.real_run(load_scenario(scenario(events=[subscribe]))) as run:

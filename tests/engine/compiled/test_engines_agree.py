@@ -25,13 +25,11 @@ def kind_of(radio):
 @pytest.mark.parametrize(
     "number", [slow_unless(name_of(k) == "psvr" and not has_medium(k), k) for k in USUAL]
 )
-@pytest.mark.covers("both-engines")
 def test_both_engines_agree_on_random_scenarios(number: int) -> None:
     assert not cases.compare(number)
 
 
 @pytest.mark.slow
-@pytest.mark.covers("both-engines")
 def test_both_engines_agree_on_random_scenarios_with_sleeping_radios() -> None:
     numbers = [k for k in sleeping_cases(15) if name_of(k) == "psvr"]
     # The other cases are refused, or need many events for the same commands. tests/long has all.
@@ -43,7 +41,6 @@ def test_both_engines_agree_on_random_scenarios_with_sleeping_radios() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.covers("both-engines")
 def test_the_random_scenarios_cover_every_event_protocol_radio_and_mobility_model() -> None:
     documents = [random_scenarios.case(number)[0] for number in USUAL]
     kinds = {event["do"] for document in documents for event in document["events"]}

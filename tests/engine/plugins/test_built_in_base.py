@@ -71,7 +71,6 @@ def stored(protocol):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_a_stored_subclass_keeps_its_hash_and_runs_on_an_edited_base_without_changing_it(tmp_path):
     with imported(file := write(tmp_path, FILES)) as cls:
         plugins = [stored(cls), stored(file)]

@@ -70,7 +70,6 @@ def test_an_error_in_a_plug_in_prints_one_line_and_exits_with_status_2(folder):
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 
-@pytest.mark.covers("released")
 def test_the_check_command_tests_a_plug_in_written_for_release_2_0_1_under_memory_corruption(folder):
     source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")

@@ -113,7 +113,6 @@ def twin(layer, message):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-@pytest.mark.covers("released")
 def test_runs_with_faults_have_the_digests_of_the_released_code(engine):
     plug_in(RELEASED)
     assert [digest("mpl", seed, engine) for seed in range(8)] == [digest("mine", seed) for seed in range(8)]
@@ -121,7 +120,6 @@ def test_runs_with_faults_have_the_digests_of_the_released_code(engine):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("own", [("accept", "on_data", "on_publish"), ()])
-@pytest.mark.covers("released")
 def test_a_plug_in_with_the_released_state_can_mix_its_own_rules_with_imported_rules(own):
     """The released `accept` writes the buffer without the index, which the imported `on_control` reads."""
     tree = ast.parse(RELEASED)

@@ -300,7 +300,6 @@ def test_a_share_link_keeps_the_new_fields():
 
 
 @pytest.mark.slow
-@pytest.mark.covers("both-engines")
 def test_both_engines_agree_also_after_a_snapshot(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, "asking", odd.ASKING)
     move = {"t": 6, "do": "move-node", "node": "pocket", "x": 3000, "y": 0}

@@ -149,7 +149,6 @@ def test_a_run_that_is_resumed_before_its_first_sample_has_the_same_report():
 
 
 @pytest.mark.slow
-@pytest.mark.covers("guides")
 def test_the_program_of_the_guide_prints_what_the_guide_shows(capsys):
     page = (Path(__file__).parents[3] / "docs" / "sleep.md").read_text("utf-8")
     blocks = dict(re.findall(r"```(\w+)\n(.*?)```", page, re.DOTALL))

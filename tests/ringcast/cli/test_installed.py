@@ -56,7 +56,6 @@ def test_an_installed_command_says_how_to_install_its_missing_optional_dependenc
     assert f'"{package}' in done.stderr.partition("pip install")[2]
 
 
-@pytest.mark.covers("released")
 def test_the_installed_package_loads_an_original_of_an_earlier_version(installed: Environment) -> None:
     code = (
         "from backend.workbench import originals; from engine.plugins.load import from_source; "

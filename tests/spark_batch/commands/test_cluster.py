@@ -72,7 +72,6 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
         made.stop()
 
 
-@pytest.mark.covers("spark")
 def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and_one_hangs_and_dies(
     cluster: Cluster, tmp_path: Path, closed_address
 ) -> None:

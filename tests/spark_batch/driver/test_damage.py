@@ -168,7 +168,6 @@ def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch)
         ([(0, 2), (2, 6), (6, 8), (8, 12), (10, 12)], "0 of its 12 runs are missing, and 2 surplus"),
     ],
 )
-@pytest.mark.covers("released")
 def test_duplicate_or_missing_runs_in_a_result_folder_of_version_2_1_0_are_reported_and_repaired(
     session, out, spans, says
 ):

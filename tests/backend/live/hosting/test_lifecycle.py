@@ -315,7 +315,6 @@ def _session(port: int) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-@pytest.mark.covers("stored-data")
 def test_sessions_survive_sigterm_and_sigkill_of_the_server(
     process: Callable[..., tuple[subprocess.Popen[str], int]],
 ) -> None:

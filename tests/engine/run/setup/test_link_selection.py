@@ -143,7 +143,6 @@ def test_every_kind_of_mobile_node_turns_link_selection_off(radio, mobility):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_digest():
     """Ringcast 2.3.0 computed the first and the last digest."""
     radio, mobility = {"kind": "log-distance", "mac": "simple"}, WALK | {"nodes": 3}

@@ -141,7 +141,6 @@ def test_opening_a_released_export_changes_no_file(path, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_serving_released_folders_changes_no_file(tmp_path):
     settings = settings_for(tmp_path)
     root = settings.data / "sweeps"

@@ -90,7 +90,6 @@ def test_an_axis_or_a_plug_in_can_expose_a_sweep_to_a_flaw(subject, sweep):
 
 
 @pytest.mark.slow
-@pytest.mark.covers("released")
 def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_axes(tmp_path):
     """No run has healed. The axes differ only in letter case, and format 4 named their columns after their paths."""
     axes = {"workload.content.a": 2, "workload.content.A": 3}
