@@ -102,9 +102,9 @@ def mesh(tmp_path_factory):
 def test_mqtt_wildcard_subscribers_at_both_ends_of_the_mesh_get_each_message_once(mesh):
     subscribers = {k: mesh.subscribe(k, "home/+/temperature") for k in (NEAR, FAR)}
     for k, value in (NEAR, "19"), (FAR, "20"), (NEAR, "21"):
-        mesh.publish(k, "home/classroom/humidity", "50")
-        mesh.publish(k, "home/classroom/temperature", value)
-        assert [x.line() for x in subscribers.values()] == [f"home/classroom/temperature {value}"] * 2
+        mesh.publish(k, "home/hall/humidity", "50")
+        mesh.publish(k, "home/hall/temperature", value)
+        assert [x.line() for x in subscribers.values()] == [f"home/hall/temperature {value}"] * 2
 
 
 def test_retained_messages_reach_later_clients(mesh):
