@@ -223,4 +223,7 @@ def test_a_failing_side_by_side_run_reports_its_error_and_does_not_block_the_ses
     with two(server) as runs:
         monkeypatch.setattr(Follower, "_advance", refuse)
         play_to(runs.owner, 5.0)
-        assert runs.owner.all("compared")[-1]["runs"][0]["problem"] == "too many commands"
+        # The main run can reach its goal in one slice, before the compared run has failed.
+        while not (problem := runs.owner.all("compared")[-1]["runs"][0]["problem"]):
+            runs.owner.until("compared")
+        assert problem == "too many commands"
