@@ -173,8 +173,7 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
 })
 
 test.describe('with Python', () => {
-  // The template may have changed since a release last archived it.
-  test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
+  test.use({ python: true })
 
   test('Play, a step and Deliver run the code in the editor, and a reload offers it again @long', async ({
     page,
