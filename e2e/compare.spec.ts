@@ -37,7 +37,7 @@ async function report(page: Page, suffix = ''): Promise<Report> {
   return (await (await page.request.get(`/api/sessions/${id}${suffix}/report`)).json()) as Report
 }
 
-test('a link failure applies to both compared runs, and the comparison can be shared', async ({
+test('a link failure applies to both compared runs, and the comparison can be shared @slow', async ({
   page,
   context,
 }) => {

@@ -63,7 +63,7 @@ test('an invalid file gets an error message, and the current run continues @slow
   }
 })
 
-test('a file is shown before its run starts, with notes, subscribers and traffic', async ({ page }) => {
+test('a file is shown before its run starts, with notes, subscribers and traffic @slow', async ({ page }) => {
   const buffer = Buffer.from('a b\nb c\nc d\nd a\nb d\nd b\nc c\n')
   await page.getByTestId('file').setInputFiles({ name: 'square.edges', mimeType: 'text/plain', buffer })
   const panel = setupPanel(page)

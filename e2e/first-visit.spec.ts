@@ -122,7 +122,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('the first minute', () => {
   test.use({ newcomer: true })
 
-  test('a visitor sees the ring of PSVR and the arcs of a publication, cuts a link, and watches the repair @firefox', async ({
+  test('a visitor sees the ring of PSVR and the arcs of a publication, cuts a link, and watches the repair @firefox @slow', async ({
     page,
   }) => {
     const load = await holdLaterScript(page)

@@ -77,7 +77,7 @@ test.describe('lessons', () => {
       },
     )
 
-  test('a student solves a challenge, and shares the result', async ({ page, context }) => {
+  test('a student solves a challenge, and shares the result @slow', async ({ page, context }) => {
     const card = page.getByRole('listitem').getByRole('listitem').filter({ hasText: 'Publish and subscribe' })
     const earlier = [
       'ringcast.challenge.publish-subscribe.0123abcd',

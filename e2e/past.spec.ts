@@ -51,7 +51,7 @@ const alive = (page: Page, id: string, wanted: boolean): Promise<unknown> =>
   page.waitForFunction(([node, is]) => window.ringcast.node(node)?.alive === is, [id, wanted] as const)
 
 test(
-  'dragging the playhead shows the past, and continuing there creates a branch to switch from',
+  'dragging the playhead shows the past, and continuing there creates a branch to switch from @slow',
   { tag: '@firefox' },
   async ({ page }) => {
     await openMesh(page)
@@ -109,7 +109,7 @@ test(
   },
 )
 
-test('the list of all branches reaches the oldest branch, and deletes the unnamed ones @long', async ({
+test('the list of all branches reaches the oldest branch, and deletes the unnamed ones @slow', async ({
   page,
 }) => {
   await openMesh(page)

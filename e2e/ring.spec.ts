@@ -50,7 +50,7 @@ const pixels = (page: Page, picture: string): Promise<string> =>
     .last()
     .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL())
 
-test('the map turns into the ring, also while paused, and can turn back midway', async ({ page }) => {
+test('the map turns into the ring, also while paused, and can turn back midway @slow', async ({ page }) => {
   await openFigure(page)
   await pause(page)
   await caughtUp(page)

@@ -22,7 +22,7 @@ import {
 import { startButton, startRun } from './setup.ts'
 import { pause, timeButton } from './time.ts'
 
-test('a shared link replays up to its moment, shows its question, and is identical until a command @firefox', async ({
+test('a shared link replays up to its moment, shows its question, and is identical until a command @firefox @slow', async ({
   page,
   context,
 }) => {

@@ -39,7 +39,7 @@ const FIGURE = {
 
 const currentStep = (page: Page) => explanation(page).locator('[aria-current=step]')
 
-test('Why? explains a missed delivery, and shows the route to another subscriber', async ({ page }) => {
+test('Why? explains a missed delivery, and shows the route to another subscriber @slow', async ({ page }) => {
   await openSession(page, LINE)
   // A run that goes on would heal, and the story line would then tell the healing instead of the miss.
   await stepTo(page, 24)

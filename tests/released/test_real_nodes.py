@@ -118,6 +118,7 @@ def shake_hands(sock, version):
     return settings
 
 
+@pytest.mark.slow
 @each_version("node/datagrams.json", slow="2.[3-9].0")
 def test_a_node_refuses_a_released_node_and_names_both_versions_and_the_remedy(sock, start_node, version):
     port, then = sock.getsockname()[1], frozen(version, "node/datagrams.json")["settings"]
@@ -170,6 +171,7 @@ def test_a_released_claim_is_read_whole_and_a_new_claim_has_its_keys(version):
     assert paths(then) <= paths(json.loads(claimant.publication(claimant.found.memory).payload))
 
 
+@pytest.mark.slow
 @each_version("names.json", having="testbed")
 def test_the_testbed_report_keeps_its_released_keys(ringcast, tmp_path, monkeypatch, version):
     monkeypatch.setattr("ringcast.cli.testbed.stop_as_with_ctrl_c", lambda: None)  # keeps pytest's signals

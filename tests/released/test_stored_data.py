@@ -264,6 +264,7 @@ def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "name"), [(x, name) for name in ("half-sweep", "extending-sweep") for x in versions(name)]
 )

@@ -72,6 +72,7 @@ def test_replaying_a_share_link_gives_the_same_digest(karate):
         assert ringcast.run(text).digest == karate.digest
 
 
+@pytest.mark.slow
 def test_a_share_link_runs_until_the_shared_time_unless_a_duration_is_given():
     link = command("link", "-", "--until", "10.015", document=LINE)
     assert ringcast.run(link).digest == decode(link).digest

@@ -4,8 +4,10 @@ of their package.
 
 import grimp
 import networkx as nx
+import pytest
 
 
+@pytest.mark.slow
 def test_no_module_imports_itself_through_others():
     packages = ("ringcast", "engine", "backend", "spark_batch", "docs_site", "tools")
     imports = grimp.build_graph(*packages, cache_dir=None)

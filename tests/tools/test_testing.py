@@ -34,6 +34,7 @@ testing.run({"pytest": sys.argv[1], "later": "echo a later check"}, {})
 """
 
 
+@pytest.mark.slow
 def test_a_failure_does_not_stop_the_later_checks_and_is_named_in_the_last_line(capfd, tmp_path, monkeypatch):
     monkeypatch.setattr(testing, "LOGS", tmp_path)
     tests = {"first": "false", "second": "printf %s-%s a b"}

@@ -46,6 +46,7 @@ def test_each_page_of_the_manual_uses_the_standard_terms(page):
     assert house_words(text) == []
 
 
+@pytest.mark.slow
 def test_nonstandard_terms_are_reported_in_prose_but_not_in_code():
     exempt = "Press *Play* to display `upkeep`, as [you shall](#ask-the-hall).\n```\nplay `it`\n```\n"
     assert house_words(exempt) == []

@@ -18,6 +18,7 @@ PSVR = {"protocol": {"name": "psvr"}}
 SIGNALS = {"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]], "snr": [[0, 0]]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", ["ideal", "log-distance", "lora"])
 @pytest.mark.parametrize("topology", [LINE["topology"], {"kind": "geometric", "n": 12, "mean_degree": 4}])
 def test_a_proposal_changes_nothing_and_reports_the_automatic_values_of_the_run(topology, radio):

@@ -94,6 +94,7 @@ def test_ieee_802_15_4_keeps_a_random_network_with_a_written_side_connected_or_w
     assert own | warned.way_out.change == document
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "words"),
     [

@@ -84,6 +84,7 @@ def test_a_proposal_names_the_powers_of_a_file_that_has_them_all():
     assert "measured with each node’s power in the file in a band" in proposal.notes[-1]
 
 
+@pytest.mark.slow
 def test_the_server_refuses_clients_and_a_live_node_beside_signals(server):
     assert propose(mesh(PLACED) | {"clients": {"count": 1}}, "radio", Settings()).problem.path == "clients"
     with server.viewer(server.create({"scenario": mesh(PLACED), "play": False})) as viewer:

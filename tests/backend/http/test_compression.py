@@ -70,6 +70,7 @@ def test_every_part_of_the_web_ui_is_compressed(site, root_path):
     assert (b'content="/lab"' in fetch(server, "/page/", "identity")[1]) == bool(root_path)
 
 
+@pytest.mark.slow
 def test_compressed_and_uncompressed_responses_have_different_etags(site):
     server = site()
     for path in FILES:

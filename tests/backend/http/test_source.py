@@ -107,6 +107,7 @@ def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, 
     assert len(replays) == 1
 
 
+@pytest.mark.slow
 def test_an_edited_protocol_can_be_debugged_and_replays_do_not_repeat_its_print_output(
     own_server, own_registry
 ):

@@ -82,6 +82,7 @@ def get(finished: tuple[Serving, str], what: str, **params: Any) -> Any:
 # --- results
 
 
+@pytest.mark.slow
 def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: tuple[Serving, str]) -> None:
     summary = get(finished, "/summary").json()
     assert schemas.SweepSummary.model_validate(summary).model_dump() == summary
@@ -206,6 +207,7 @@ def test_failed_runs_are_listed_with_their_errors(finished: tuple[Serving, str])
     assert run["metrics"] == {"all_transmissions": None, "delivery_ratio": None, "stabilised_s.ring": None}
 
 
+@pytest.mark.slow
 def test_a_visitors_goal_is_answered_from_the_rows_and_changes_nothing(
     finished: tuple[Serving, str], tmp_path: Path
 ) -> None:
@@ -355,6 +357,7 @@ def test_the_web_ui_is_served_at_the_url_of_a_sweep(finished: tuple[Serving, str
 # --- refused requests
 
 
+@pytest.mark.slow
 def test_unknown_sweeps_and_runs_give_404_and_invalid_parameters_give_422(
     finished: tuple[Serving, str],
 ) -> None:
@@ -409,6 +412,7 @@ def test_a_sweep_beyond_a_server_limit_is_refused_with_that_limit(own_server: Ca
     assert "sweeps are disabled" in refused(server.http.post("/api/sweeps", json=small), 503)["message"]
 
 
+@pytest.mark.slow
 def test_a_server_without_spark_says_how_to_install_it(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:

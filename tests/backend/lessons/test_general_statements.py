@@ -73,6 +73,7 @@ def test_lesson_1_is_true_for_every_publisher_and_explains_every_failed_attempt(
     assert set(ids) - set("PAL") - detours == {"B", "G"}
 
 
+@pytest.mark.slow
 def test_only_a_challenge_that_mentions_the_preview_in_bold_allows_it():
     assert lessons.played("publish-subscribe").challenge.allows_preview
     assert not lessons.played("out-of-order").challenge.allows_preview

@@ -50,6 +50,7 @@ def useless_share(air):
     return 1 - len({r["frame"] for r in air["receptions"] if r["first"]}) / len(air["frames"])
 
 
+@pytest.mark.slow
 def test_lesson_14_describes_the_frames_of_its_steps():
     assert useless_share(of_step("staying-silent", 0)[1]) > 0.5
     ids, air = of_step("staying-silent", 1)
@@ -72,6 +73,7 @@ def test_lesson_14_most_repetitions_are_useless_and_a_router_goes_first_in_other
     assert sum(share > 0.5 for share in shares) >= 36
 
 
+@pytest.mark.slow
 def test_lesson_15_describes_the_frames_of_its_steps():
     ids, air = of_step("hidden-terminals", 0)
     frames = frames_by_sender(ids, air)

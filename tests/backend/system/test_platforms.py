@@ -74,6 +74,7 @@ def test_on_macos_only_the_session_that_exceeds_its_memory_limit_is_ended(tmp_pa
     assert (tmp_path / "Library/Application Support/ringcast/ringcast.sqlite3").exists()
 
 
+@pytest.mark.slow
 def test_on_windows_the_server_refuses_sweeps_and_explains_that_spark_needs_wsl(own_server, monkeypatch):
     monkeypatch.setattr(platforms, "sys", type("Windows", (), {"platform": "win32"}))
     server = own_server()

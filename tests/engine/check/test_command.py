@@ -21,6 +21,7 @@ def check(*words):
     return subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
 
 
+@pytest.mark.slow
 def test_a_passing_check_writes_no_counterexample_file(tmp_path):
     done = check("shen", "--cases", 3, "--out", tmp_path)
     assert (done.returncode, list(tmp_path.iterdir())) == (0, [])

@@ -313,6 +313,7 @@ def test_a_plugin_that_accepts_outdated_updates_fails_unless_it_assumes_fifo_lin
     assert on_two_nodes(telling(ANY_NEW, ONE_HOP, FIFO)).found is None
 
 
+@pytest.mark.slow
 def test_search_finds_an_exception_that_needs_one_message_order_and_names_its_line():
     gap = (NEWER, f"1 // (m.version - st.known.version[v][m.who] - 3)\n    {NEWER}")
     found = on_two_nodes(telling(gap)).found

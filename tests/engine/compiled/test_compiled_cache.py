@@ -114,6 +114,7 @@ def test_edited_source_is_recompiled_once_and_never_run_with_stale_code(
     assert ended(started(package)) == (28, "cold")
 
 
+@pytest.mark.slow
 def test_a_compile_lock_blocks_only_its_own_cache_folder_and_is_released_when_its_holder_dies(
     tmp_path: Path,
 ) -> None:

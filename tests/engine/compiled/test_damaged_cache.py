@@ -67,6 +67,7 @@ def test_damaged_or_missing_cache_files_are_rebuilt(damage):
     assert (place / cache.MARK).read_text() == place.name
 
 
+@pytest.mark.slow
 def test_cached_machine_code_with_a_flipped_bit_is_rejected():
     had_to_compile()
     place = cache.folder(SOURCE)
@@ -78,6 +79,7 @@ def test_cached_machine_code_with_a_flipped_bit_is_rejected():
         assert not machine_code.is_in(place)
 
 
+@pytest.mark.slow
 def test_cached_code_for_another_type_signature_is_not_loaded():
     assert [had_to_compile(7), had_to_compile(0.5)] == [True, True]
     first, second = cache.folder(SOURCE).glob("*.nbc")
@@ -85,6 +87,7 @@ def test_cached_code_for_another_type_signature_is_not_loaded():
     assert sorted([had_to_compile(7), had_to_compile(0.5)]) == [False, True]
 
 
+@pytest.mark.slow
 def test_compile_cache_is_recreated_if_it_is_deleted_while_a_process_runs(home):
     function = fresh()
     shutil.rmtree(home)
@@ -107,6 +110,7 @@ def test_an_unwritable_cache_gives_a_warning_and_the_code_still_compiles(monkeyp
     assert [had_to_compile(), had_to_compile()] == [True, False]
 
 
+@pytest.mark.slow
 def test_a_warning_names_a_folder_that_has_replaced_a_cache_file():
     had_to_compile()
     (path,) = cache.folder(SOURCE).glob("*.nbc")

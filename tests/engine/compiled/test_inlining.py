@@ -49,6 +49,7 @@ def test_ordinary_numba_code_can_call_a_function_first_compiled_for_inlining():
     assert numba.njit(lambda x: quadruple(x) + 1)(10) == 41
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(cache.BOUNDS, reason="all code checks its indices")
 @pytest.mark.parametrize("order", [(False, True), (True, False)])
 def test_a_shared_helper_checks_indices_only_if_its_outermost_caller_does(order, tmp_path):

@@ -60,6 +60,7 @@ def test_with_beacon_backoff_a_restarted_node_rejoins_the_ring_within_seconds() 
     assert ring - 40.0 <= 4.0, "it takes 2 s until links are in use"
 
 
+@pytest.mark.slow
 def test_both_engines_give_the_same_results_with_beacon_backoff() -> None:
     faults = [
         {"t": 8, "do": "corrupt", "node": "*", "layer": "ring"},

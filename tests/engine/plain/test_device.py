@@ -476,6 +476,7 @@ def test_a_helpers_attribute_with_the_name_of_the_hook_does_not_disable_it():
     assert logs(play(document(Counting, "ideal", FAILURE)))[0][-1] == ("b", "data", 2, [1, 2])
 
 
+@pytest.mark.slow
 def test_a_method_that_only_resembles_the_hook_causes_a_warning():
     class Misnamed(Logging):
         def send_failed(self, node, message):

@@ -143,6 +143,7 @@ def test_each_compared_run_lists_its_own_messages_in_flight(server):
         assert summary(listed(server, f"{session['id']}.1")) == [("D", 1, 11, False), ("E", 1, 11, False)]
 
 
+@pytest.mark.slow
 def test_a_debugger_search_for_several_message_types_pauses_when_any_is_in_flight(server):
     events = [{"t": 30, "do": "subscribe", "node": "0", "channel": "news"}]
     scenario = document_of("sf", {"kind": "line", "n": 2}, events, 60)

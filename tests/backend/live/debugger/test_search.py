@@ -29,6 +29,7 @@ def at(server, id):
     return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
 
 
+@pytest.mark.slow
 def test_the_debugger_search_can_start_between_events_of_the_same_virtual_time(server):
     """After an edit, the debugger repeats the run up to the end of the instant that was shown."""
     first, *others = (server.create({"scenario": LINE, "play": False}) for _ in range(3))
@@ -191,6 +192,7 @@ def failing(own_server, own_registry):
     return own_server(show_plugins=True)
 
 
+@pytest.mark.slow
 def test_the_debugger_steps_into_a_protocol_handler_that_raises_and_back_out(failing):
     server = failing
     session = server.create({"scenario": GRID, "play": False})

@@ -120,6 +120,7 @@ def test_a_run_hurries_to_its_first_automatic_publication_within_five_seconds(ra
     assert wall < 5
 
 
+@pytest.mark.slow
 def test_a_run_hurries_to_an_automatic_start_long_after_it_has_converged() -> None:
     run, _ = hurried(**PAIR, events=[], workload={"subscribe_s": 200, "publications": "periodic-at-once"})
     assert run.now == run.scenario.workload.start_s - 0.5 > 200
@@ -131,6 +132,7 @@ def test_an_automatic_warm_up_on_an_ordinary_radio_leaves_the_start_up_visible()
     assert hurrying_speed(run) == 10
 
 
+@pytest.mark.slow
 def test_a_run_hurries_through_the_warm_up_of_a_compared_slow_radio() -> None:
     run, wall = hurried(**PAIR, events=[], compare=[{"radio": SLEEPING}])
     alone = Run(load_scenario(scenario(**PAIR, events=[], radio=SLEEPING)))

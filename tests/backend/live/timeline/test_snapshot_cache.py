@@ -27,6 +27,7 @@ def link(end_s: float = 20.0, **changes: Any) -> str:
     return share_link.encode(share_link.Shared(run.scenario, ENGINE_VERSION, run.digest, end_s))
 
 
+@pytest.mark.slow
 def test_a_link_that_many_open_at_once_is_replayed_once(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -123,6 +124,7 @@ def test_the_cache_evicts_the_least_recently_used_shared_runs_but_no_examples(tm
     assert prepared.example("first", 1.0, again)[0].now == 1.0
 
 
+@pytest.mark.slow
 def test_a_compared_run_is_replayed_once_for_sessions_with_the_same_scenario(own_server, monkeypatch):
     server, replayed, advance = own_server(), set(), Track.advance
 

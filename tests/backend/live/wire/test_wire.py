@@ -20,6 +20,7 @@ DOC = re.sub(r"<!-- generated: wire (\w+) -->", lambda marker: wire.reference(ma
 SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
 
 
+@pytest.mark.slow
 def test_the_generated_typescript_types_are_up_to_date() -> None:
     for path, text in gen_wire.generate().items():
         assert path.read_text("utf-8") == text, "run python -m tools.gen_wire"

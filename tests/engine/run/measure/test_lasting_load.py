@@ -34,6 +34,7 @@ def test_the_last_publications_meet_the_same_load_as_with_a_late_end(engine):
     assert found[0] == quiet[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "radio", "more"),
     [

@@ -35,6 +35,7 @@ def fig_4(protocol="psvr", *events):
     return run, watch
 
 
+@pytest.mark.slow
 def test_a_migration_turns_the_hops_from_the_new_to_the_old_parent_and_stored_publications_follow():
     run = Run(load_scenario(SHOW["mft"].scenario))
     watch, ids = MigrationWatch(run), run.network.ids

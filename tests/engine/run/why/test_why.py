@@ -237,6 +237,7 @@ def test_a_lost_message_is_not_named_as_the_certain_cause_of_a_miss_if_the_broke
     }
 
 
+@pytest.mark.slow
 def test_a_missed_delivery_is_blamed_on_the_relay_that_found_no_route() -> None:
     """When the message reaches node 1, that node has just restarted, and its only next hop has failed."""
     events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")

@@ -214,6 +214,7 @@ def test_the_automatic_duration_includes_the_first_change_of_a_link(speed, durat
     assert started(given).scenario.duration_s == duration_s
 
 
+@pytest.mark.slow
 def test_the_automatic_duration_has_room_for_hourly_publications():
     report = finished(document(workload={"rate_per_s": 1 / 3600, "publications": "periodic"}))
     assert report["delivery"]["delivered"] == 5
