@@ -29,13 +29,14 @@ from ringcast.research.bench.workload import network
 
 GPP = shutil.which("g++") is not None
 PEERS = network(100, 8, 1)
+STARTS = ["interpreted", "compiled, cold", "compiled, warm"]
 
 
 @pytest.fixture(scope="module")
 def measured() -> engine_report.Measured:
     """Made-up results of the engine benchmark, in which the k-th contender simulates k million events a second."""
     results = [Result(name, 100, [(k * 10**6, 1.0)]) for k, name in enumerate(engine_report.TITLES, 1)]
-    starts = [engine_report.Start("compiled, cold", 20.0, 19.0, 300.0)]
+    starts = [engine_report.Start(name, 20.0, 19.0, 300.0) for name in STARTS]
     return engine_report.Measured("X", results, True, [(10**6, 50.0)], starts, (3.0, 2.0))
 
 
@@ -45,8 +46,9 @@ def test_the_engine_benchmark_has_a_table_row_for_every_compared_program(
     text = engine_report.markdown(measured)
     rows = re.findall(r"^\| 100 +\| (.+?) +\| (\d+) ", text, re.MULTILINE)
     assert rows == [(title, str(k)) for k, title in enumerate(engine_report.TITLES.values(), 1)]
-    for line in ("| 1,000,000 ", "| compiled, cold ", "Machine: "):
+    for line in ("| 1,000,000 ", *(f"| {name} " for name in STARTS), "Machine: "):
         assert text.count(f"\n{line}") + text.startswith(line) == 1, line
+    assert "**Threads**" in text
     assert "3.00 s with one thread, 2.00 s with two, × 1.50" in text
     assert "no working g++" not in text
 
@@ -81,7 +83,7 @@ def test_the_whole_engine_benchmark_measures_all_programs_and_they_do_the_same_w
     assert {r.name for r in found.results} == {name for name in engine_report.TITLES if name != "C++" or GPP}
     check_results(found.results)
     assert [(events, ns > 0) for events, ns in found.growth] == [(10**5, True), (10**6, True)]
-    assert [s.name for s in found.starts] == ["interpreted", "compiled, cold", "compiled, warm"]
+    assert [s.name for s in found.starts] == STARTS
     assert all(s.cpu_s > 0 and s.seconds > 0 for s in found.starts)
     assert ("no working g++" in engine_report.markdown(found)) == (not GPP)
 
