@@ -5,6 +5,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import Content
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main
 from ringcast.research import measured_links
 
 ROUNDS = [
@@ -50,8 +51,10 @@ def test_a_radio_channel_with_fewer_than_two_measurement_rounds_is_refused(round
 
 
 @pytest.mark.slow
-def test_the_link_table_reports_the_mean_degree_and_signal_spread_of_the_trace():
-    table, spread = measured_links.link_table(content())
+def test_the_link_table_reports_the_mean_degree_and_signal_spread_of_the_trace(tmp_path, capsys):
+    (trace := tmp_path / "small.k7").write_bytes(content().data)
+    assert main(["study", "measured-links", str(trace)]) == 0
+    table, spread = capsys.readouterr().out.strip().split("\n\n")
     cells = [cell.strip() for cell in table.splitlines()[2].split("|")[1:-1]]
     assert cells[:4] == ["neighbours per node", "1.7", "1.7", "1.7–1.7"]
     assert spread.endswith("1.0 dB")
