@@ -44,11 +44,15 @@ class Request(NamedTuple):
     master: str | None = None
 
 
+type Output = str | Path | Outcome
+"""A named tuple evaluates its annotations, which would import the engine. It does not evaluate this alias."""
+
+
 class Study(NamedTuple):
     """A study, which yields texts to print, the files that it has written, or each protocol's outcome of random cases."""
 
     about: str
-    run: Callable[[Request], Iterable[str | Path | Outcome]]
+    run: Callable[[Request], Iterable[Output]]
     needs: tuple[str, ...] = ()
     """The fields of `Request` that the user must give."""
     takes: tuple[str, ...] = ()

@@ -105,13 +105,17 @@ class Verdict:
         return entry
 
 
+type Draw = Callable[[Figure, list[Cell]], None]
+"""A dataclass evaluates its annotations, which would import Matplotlib. It does not evaluate this alias."""
+
+
 @dataclass
 class FigureResult:
     """The cells of a figure, its verdicts, and the function that draws it."""
 
     cells: list[Cell]
     verdicts: list[Verdict]
-    draw: Callable[[Figure, list[Cell]], None]
+    draw: Draw
     size: tuple[float, float] = field(default=(9.0, 4.4))
 
     def write(self, folder: Path, name: str) -> list[Path]:

@@ -570,6 +570,15 @@ def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("command", "unneeded"), [("figure", "matplotlib"), ("study", "engine.registry")])
+def test_the_help_of_a_research_command_does_not_import_what_only_its_work_needs(command, unneeded):
+    script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); import ringcast.cli; ringcast.cli.main()"
+    loaded = subprocess.check_output([sys.executable, "-c", script, command, "--help"], text=True).split()
+    assert f"ringcast.cli.{command}" in loaded
+    assert unneeded not in loaded
+
+
+@pytest.mark.slow
 def test_a_plain_run_imports_neither_the_table_readers_nor_the_checker():
     script = "import sys, ringcast.cli; ringcast.cli.main(['run', '-']); print(*sys.modules)"
     scenario = {
