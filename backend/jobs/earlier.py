@@ -90,7 +90,11 @@ def current_rows(sweep: Sweep, table: pa.Table) -> tuple[Sweep, pa.Table]:
 def definitions_warning(sweep: Sweep, table: pa.Table) -> str | None:
     """Return a warning if these rows of the sweep have metrics with an old definition, and None otherwise."""
     # A healing time can be wrong even if it is null in every row.
-    metrics = [name for name in sweep.metrics if name not in OF_DELIVERIES or _has_values(table, name)]
+    metrics = [
+        name
+        for name in sweep.metrics
+        if name.partition(".")[0] not in OF_DELIVERIES or _has_values(table, name)
+    ]
     return format_warning(_format_of(table), metrics, sweep)
 
 

@@ -10,6 +10,7 @@ import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs import exports, folders, results
+from backend.jobs.earlier import definitions_warning
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.earlier.definition_warnings import format_warning
@@ -87,6 +88,13 @@ def test_a_flaw_names_its_metrics_in_its_formats(subject, formats, base, affecte
 )
 def test_an_axis_or_a_plug_in_can_expose_a_sweep_to_a_flaw(subject, sweep):
     assert named_for(subject, 4, [*METRICS, "delivery_ratio"], sweep)
+
+
+def test_exported_rows_get_no_warning_about_a_percentile_of_deliveries_without_values():
+    sweep = stored({}, metrics=["delay_s.p95"])
+    empty, filled = (pa.table({"engine": ["2.1.0"], "delay_s.p95": [x]}) for x in (None, 0.5))
+    assert definitions_warning(sweep, empty) is None
+    assert definitions_warning(sweep, filled).endswith("metrics: delay_s.p95.")
 
 
 @pytest.mark.slow
