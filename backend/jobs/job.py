@@ -69,7 +69,7 @@ class SweepJob:
     @property
     def can_take_runs(self) -> bool:
         """Whether runs of another sweep can be added to the folder, which the batch process reads only when it starts."""
-        return self.entry.state in ("cancelled", "failed") and not self.format_warning
+        return self.entry.state in ("cancelled", "failed")
 
     @property
     def is_stopping(self) -> bool:
