@@ -36,6 +36,7 @@ picture: setup
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
 wheel: packages
+	rm -f build/wheel/ringcast-*.whl
 	.venv/bin/python -m pip wheel --no-deps --no-build-isolation --wheel-dir build/wheel .
 
 # Rates of both engines, of SimPy, and of C++ where there is a g++, on the same workload in the same run; some minutes.
