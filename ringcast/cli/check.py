@@ -8,7 +8,7 @@ from pathlib import Path
 from textwrap import fill
 from typing import Any
 
-from backend.settings import PAGE
+from backend.settings import PAGE, Settings
 from backend.system.outputs import output_file, output_folder
 from backend.system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.control_characters import escaped
@@ -19,7 +19,6 @@ from ringcast.cli.commands import add_command
 from ringcast.inputs.files import open_output, read_file, write_new
 lazy from backend import lessons
 lazy from backend.lessons.exercise_file import ExerciseFile
-lazy from backend.settings import Settings
 lazy from engine.check.exhaustive import MOST_NODES
 lazy from engine.check.goals import FailingRun
 lazy from engine.check.report import CheckProgress, CheckReport, SearchResult, check, finished

@@ -5,7 +5,7 @@ import json
 from contextlib import closing
 from typing import Any
 from urllib.parse import quote, urlsplit
-lazy import ssl  # slow to import, and no other command needs them
+lazy import ssl  # slow to import, and no other command needs it
 lazy from http.client import HTTPConnection, HTTPException, HTTPSConnection
 
 from backend.server.data_folder import CERTIFICATE, noted

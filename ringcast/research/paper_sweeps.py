@@ -27,7 +27,7 @@ from ringcast.research.figures.result import Cell, cell
 from ringcast.research.figures.systems_runs import sweep
 from ringcast.research.progress import OnProgress, tracked
 
-FIG_7, FIG_8, CHANGES = FILES = ("psvr-fig7", "psvr-fig8", "subscription-changes")
+FIG_7, FIG_8, CHANGES = "psvr-fig7", "psvr-fig8", "subscription-changes"
 PER_PUBLISHER = "Tree per publisher"
 """The label of the protocol to which Fig. 7 relates the messages. The paper calls it T_D."""
 GAIN = "gain_percent"

@@ -191,9 +191,8 @@ def document(file: str) -> Document:
 
 def write(folder: Path, others: Mapping[str, Document]) -> list[Path]:
     """Write the sweep of each setting, and the sweeps `others` by name, and return the files. Raises: ScenarioError"""
-    sweeps = {
-        f"{name}.json": x for name, x in {**{file: document(file) for file in SETTINGS}, **others}.items()
-    }
+    by_name = {name: document(name) for name in SETTINGS} | dict(others)
+    sweeps = {f"{name}.json": sweep for name, sweep in by_name.items()}
     examine_folder(folder, *sweeps)
     folder.mkdir(parents=True, exist_ok=True)
     for name, sweep in sweeps.items():

@@ -129,10 +129,9 @@ def _measured(name: str, radio: str, folder: Path, master: str | None) -> Iterat
     out = folder / f"{name}-{radio}"
     command = [sys.executable, "-P", "-m", "spark_batch", "sweep", "-", "--out", str(out)]
     command += ["--resume"] * out.exists() + ([] if master is None else ["--master", master])
-    if code := subprocess.run(
-        command, input=json.dumps(document(name, radio)).encode(), check=False
-    ).returncode:
-        raise SystemExit(code)  # the sweep has printed its error
+    done = subprocess.run(command, input=json.dumps(document(name, radio)).encode(), check=False)
+    if done.returncode:
+        raise SystemExit(done.returncode)  # the sweep has printed its error
     return rows(name, radio, decision(folder, out.name, None))
 
 

@@ -159,7 +159,7 @@ class ProcessHost(SessionHost[SessionProcess]):
     def _forget(self, process: SessionProcess) -> None:
         """Remove a process that has ended from the tables, and count its failure, if any, against its session."""
         self._all.discard(process)
-        for id in [id for id, its in self.live.items() if its is process]:
+        for id in [id for id, assigned in self.live.items() if assigned is process]:
             del self.live[id]
             if process.fault:
                 self._faults.setdefault(id, []).append((self.clock(), process.fault))

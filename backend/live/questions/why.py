@@ -107,7 +107,7 @@ class Question:
         return cls(publication, copy, past, run.now, waiting, shown_files(track), v, travels)
 
     def answer(self) -> Why:
-        """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
+        """Replay the publication, and return its explanation as JSON data. For a worker thread. Raises ScenarioError."""
         return as_json_data(
             why(self.past.start, self.copy, self.now, self.waiting, self.files, self.subscriber)
         )

@@ -137,9 +137,8 @@ class EdgeRatios:
         qualities = [self._transmit_qualities.get(ends) for ends in directions]
         if qualities != [None, None]:
             return qualities, True
-        return [
-            round(fmean(x), 12) if (x := self._measured.get(ends)) else None for ends in directions
-        ], False
+        means = [round(fmean(x), 12) if (x := self._measured.get(ends)) else None for ends in directions]
+        return means, False
 
     def _partly_known(
         self, link: _Ends, there: float | None, back: float | None, is_tq: bool

@@ -47,7 +47,7 @@ class Model(NamedTuple):
     seed: int
     radio: Radio
     topics: Channels
-    movement: "Movement | None"  # noqa: UP037
+    movement: "Movement | None"  # noqa: UP037 (the import needs numpy)
     measured: Mapping[Pair, float]
 
     @property

@@ -13,7 +13,7 @@ from engine.run.why.origin import Origin, in_words
 from engine.run.why.story import Hop
 from engine.run.why.table_watch import Look
 from engine.run.why.types import MessageHop, Why, WhyEntry, WhyHop, WhyNetwork, WhyRow
-from engine.run.why.types import Origin as PlainOrigin
+from engine.run.why.types import Origin as OriginData
 
 MOST_HOPS = 3_000
 """If a publication has more hops, as in a flood, only the hops on the routes to its subscribers are listed."""
@@ -147,7 +147,7 @@ def _entry(answer: Answer, look: Look, key: int) -> WhyEntry:
     }
 
 
-def origin_as_json_data(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> PlainOrigin:
+def origin_as_json_data(origin: Origin, ids: Sequence[str], names: Sequence[str]) -> OriginData:
     """Return the origin of a value as JSON data, with the latest message first and with the run's absolute times."""
     return {
         "t": origin.t,

@@ -107,9 +107,8 @@ class _Reader:
         self.sent: dict[int, Record] = {}  # by sequence number
         self.parents: dict[int, int] = {}  # by sequence number: the `parent` of the frame's hops
         self.in_flight: dict[int, Record] = {}  # frames that nobody has received or missed yet
-        self.delayed: dict[
-            tuple[int, int], float
-        ] = {}  # by sequence number and receiver: when the copy is due
+        # When each delayed copy is due, by its sequence number and receiver.
+        self.delayed: dict[tuple[int, int], float] = {}
 
     def on_send(self, record: Record) -> None:
         story, seq, cause, v = self.story, record[2], record[3], record[4]

@@ -24,36 +24,36 @@ def rows(name: str, **wanted: object) -> list[dict[str, str]]:
         return [row for row in csv.DictReader(file) if all(row[k] == str(x) for k, x in wanted.items())]
 
 
-def replayed(peer: dict[str, str]) -> tuple[float, float, float]:
-    """Return the reach, the transmissions per publication and the delay of the run that replays a row of the peer."""
-    nodes = [{"id": x["id"], "x": float(x["x"]), "y": float(x["y"])} for x in rows(peer["layout"])]
-    publications = rows("publications", **{key: peer[key] for key in ("layout", "period_s", "seed")})
+def replayed(result: dict[str, str]) -> tuple[float, float, float]:
+    """Return the reach, the transmissions per publication and the delay of the run that replays a row of results.csv."""
+    nodes = [{"id": x["id"], "x": float(x["x"]), "y": float(x["y"])} for x in rows(result["layout"])]
+    publications = rows("publications", **{key: result[key] for key in ("layout", "period_s", "seed")})
     events = [{"t": 0.0, "do": "subscribe", "node": node["id"], "channel": "c"} for node in nodes]
     events += [{"t": float(x["t"]), "do": "publish", "node": x["node"], "channel": "c"} for x in publications]
     document = {
         "version": 1,
-        "seed": int(peer["seed"]),
+        "seed": int(result["seed"]),
         "topology": {"kind": "explicit", "nodes": nodes, "unit": "m"},
         "radio": {"kind": "lora", "tx_dbm": 30, "shadowing_db": 0},
         "protocol": {"name": "managed-flooding"},
         "events": events,
-        "duration_s": int(peer["duration_s"]) + 300,
+        "duration_s": int(result["duration_s"]) + 300,
     }
     run = Run(load_scenario(document))
     run.advance(run.scenario.duration_s)
     published = len(run.publications)
-    assert published == int(peer["publications"])
+    assert published == int(result["publications"])
     assert not any(p.duplicates for p in run.publications)
     delays = [t - p.t for p in run.publications for t, _ in p.arrivals()]
     return len(delays) / published / (len(nodes) - 1), run.counts["DATA"] / published, fmean(delays)
 
 
 def compared(layout: str, period_s: int) -> list[tuple[float, float]]:
-    """Return (Ringcast's mean, the peer's mean) over ten seeds, for the reach, the transmissions and the delay."""
-    peers = rows("results", layout=layout, period_s=period_s)
-    assert len(peers) == 10
-    theirs = [fmean(float(x[key]) for x in peers) for key in ("reach", "tx_per_publication", "delay_s")]
-    return list(zip(map(fmean, zip(*map(replayed, peers), strict=True)), theirs, strict=True))
+    """Return (Ringcast's mean, Meshtasticator's mean) over ten seeds, for the reach, the transmissions and the delay."""
+    results = rows("results", layout=layout, period_s=period_s)
+    assert len(results) == 10
+    theirs = [fmean(float(x[key]) for x in results) for key in ("reach", "tx_per_publication", "delay_s")]
+    return list(zip(map(fmean, zip(*map(replayed, results), strict=True)), theirs, strict=True))
 
 
 def comparison(on_progress: OnProgress) -> str:
