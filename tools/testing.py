@@ -21,7 +21,8 @@ TESTS = {
         "Playwright": "playwright test -c e2e --grep-invert '@slow|@long'",
     },
     "slow": {
-        "pytest": "pytest -q -n 2 --dist loadfile -m 'slow and not long' --durations 10",
+        # Many of these tests wait for other processes, so a third worker keeps two cores busy.
+        "pytest": "pytest -q -n 3 --dist loadfile -m 'slow and not long' --durations 10",
         "Playwright": "playwright test -c e2e --grep @slow --grep-invert @long",
     },
     "long": {
@@ -29,7 +30,7 @@ TESTS = {
         "Playwright": "playwright test -c e2e --grep @long",
     },
 }
-# Each of these uses only one core, so they run beside the tests above instead of before them.
+# Most of these use only one core, so they run beside the tests above instead of before them.
 BESIDE = {
     "fast": {
         "ruff format": "ruff format --check .",
