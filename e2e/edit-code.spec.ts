@@ -60,7 +60,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
   page,
   context,
 }, info) => {
-  test.setTimeout(500_000) // Python starts twice
+  test.setTimeout(500_000)
   page.setDefaultTimeout(30_000)
   await test.step('Back into an edited run shows its code, also from another protocol', async () => {
     await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
@@ -165,17 +165,24 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
     })
   })
 
-  await test.step('on a phone the link shows its change, and runs only on request', async () => {
-    await writeCode(page, '# my own draft')
-    await page.goto('about:blank')
-    await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(link)
-    const shared = page.getByTestId('shared-change')
+  await test.step('on a phone the link shows its change, and starts no Python', async () => {
+    const phone = await context.newPage()
+    await phone.setViewportSize({ width: 390, height: 844 })
+    await phone.goto(link)
+    const shared = phone.getByTestId('shared-change')
     await expect(shared.locator('.cm-changedLine')).toHaveText(/if v == 11: .* # secret U\+202E$/)
     await expect(shared).toContainText('invisible characters')
-    await checkInBothThemes(page, 'a link with a change')
-    expect(page.frames()).toHaveLength(1)
-    await button(page, 'Run this code').click()
+    await checkInBothThemes(phone, 'a link with a change')
+    expect(phone.frames()).toHaveLength(1)
+    await phone.close()
+  })
+
+  // This tab has Python already. released-link.spec.ts runs a link in a new tab.
+  await test.step('in a tab with an edited run, the link opens its own code and keeps the draft', async () => {
+    await writeCode(page, '# my own draft')
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(link)
+    await newRun(page, () => button(page, 'Run this code').click())
     await until(page, () => window.ringcast.verified === true, PYTHON_MS)
     await expect(page, 'a reload would offer the code again').toHaveURL(link)
     await expect(page.getByLabel('Printed by the code')).toContainText('lost')
@@ -184,6 +191,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
     await newRun(page, () =>
       page.getByTestId('editor').getByRole('button', { name: 'Run', exact: true }).click(),
     )
+    await expect(codeField(page)).toContainText('if v == 11: return print(')
     await startFrom(page, 'psvr')
     await expect(codeField(page)).toHaveText('# my own draft')
   })

@@ -59,7 +59,7 @@
     if (!(await trial.play(code, () => ({ link: run, play: opening.afterwards !== 'pause' })))) return
     // The address keeps the link until the run is changed, so that a reload offers the code again.
     opening.from = from
-    draft.adopt(code, original, before)
+    trial.adopt(code, original, before)
     ui.source = { editing: true }
   }
 

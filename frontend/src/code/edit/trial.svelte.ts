@@ -199,6 +199,12 @@ class Trial {
     }
   }
 
+  /** Opens the code of a link, whose run `play` has just opened, as the draft of that run. */
+  adopt(code: ChangedCode, original: string, base: string): void {
+    draft.adopt(code, original, base)
+    this.played = { name: draft.name, protocol: draft.protocol }
+  }
+
   /** Opens the draft of the edited run again, if a run of another protocol has replaced it. Raises ApiError. */
   async reopenDraft(): Promise<void> {
     const { played } = this
