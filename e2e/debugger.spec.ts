@@ -173,7 +173,8 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
 })
 
 test.describe('with Python', () => {
-  test.use({ python: true })
+  // Share asks for the archived template, which is missing if the template has changed since the last release.
+  test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
 
   test('Play, a step and Deliver run the code in the editor, and a reload offers it again @long', async ({
     page,

@@ -98,7 +98,9 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 
   await followLink(page, GRID)
   await expect(codeField(page)).toBeHidden()
-  const { adding, line } = await psvr(page)
+  const { text: original, adding, line } = await psvr(page)
+  // A link holds a patch only if its original is archived, and PSVR may have changed since the last release.
+  await page.route('**/api/originals/psvr/*', (route) => route.fulfill({ json: original }))
   const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
   await openEditor(page)
   await expect(fileButton(page)).toContainText('my-psvr.py')
