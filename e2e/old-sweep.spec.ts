@@ -36,6 +36,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await expect(flaws).toBeHidden()
   await page.getByText('Some metrics have an old definition').click()
   await expect(flaws).toBeVisible()
+  await expect(flaws, 'each warning has its own paragraph').not.toContainText('of the healing times')
   await page.getByText('Some metrics have an old definition').click()
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
 

@@ -33,6 +33,9 @@
     return failsNodes ? all.filter((warning) => !isIntended(warning)) : all
   })
 
+  /** The server joins these warnings into one line, as the CSV export needs them. Each gets a paragraph here. */
+  const oldDefinitions = $derived(job?.format_warning?.split(/ (?=This sweep uses an old definition)/) ?? [])
+
   /** On a phone, the warnings would push the chart out of the window. */
   const isPhone = new MediaQuery('max-width: 640px')
 
@@ -154,10 +157,10 @@
       Run again
     </button>
   </p>
-  {#if job.format_warning}
+  {#if oldDefinitions.length}
     <details>
       <summary class="note warned">Some metrics have an old definition</summary>
-      <p class="note">{job.format_warning}</p>
+      {#each oldDefinitions as text (text)}<p class="note definition">{text}</p>{/each}
     </details>
   {/if}
 {/if}
@@ -205,5 +208,10 @@
   .note {
     margin-top: 4px;
     font-size: var(--t0);
+  }
+  .definition {
+    margin: 0 0 8px;
+    padding-left: 12px;
+    border-left: 2px solid var(--line-2);
   }
 </style>
