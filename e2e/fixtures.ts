@@ -7,7 +7,7 @@
 import { test as base, expect } from '@playwright/test'
 import { adaptToFirefox } from './bidi.ts'
 import { MEASURING } from './measuring.ts'
-import { Server } from './server.ts'
+import { SERVER_MS, Server } from './server.ts'
 import { startStaticHost } from './staticHost.ts'
 import type { StaticHost } from './staticHost.ts'
 
@@ -85,7 +85,7 @@ export const test = base.extend<PerTest, PerWorker>({
       await use(server)
       await server.dispose()
     },
-    { scope: 'worker' },
+    { scope: 'worker', timeout: SERVER_MS },
   ],
 
   staticHost: [
@@ -94,7 +94,7 @@ export const test = base.extend<PerTest, PerWorker>({
       await use(host)
       await host.dispose()
     },
-    { scope: 'worker' },
+    { scope: 'worker', timeout: SERVER_MS },
   ],
 
   withoutServer: [false, { option: true, scope: 'worker' }],
@@ -106,7 +106,7 @@ export const test = base.extend<PerTest, PerWorker>({
       await use(host.url)
       await host.dispose()
     },
-    { scope: 'worker' },
+    { scope: 'worker', timeout: SERVER_MS },
   ],
 
   baseURL: async ({ home }, use) => use(home),
@@ -123,6 +123,7 @@ export const test = base.extend<PerTest, PerWorker>({
   },
 
   ownServer: async ({ context }, use, info) => {
+    info.setTimeout(info.timeout + SERVER_MS) // the test itself starts this server
     const server = await Server.create(WITHOUT_SPARK)
     await use(server)
     // An open page would try to reconnect to the stopped server, and log an error.

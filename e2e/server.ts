@@ -10,8 +10,12 @@ import { LAN_HOST } from './browser.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
 const PYTHON = '.venv/bin/python'
-const START_MS = 30_000
-const STOP_MS = 10_000
+// These limits only end a server that hangs. A busy machine is slow, not broken.
+const START_MS = 180_000
+const STOP_MS = 60_000
+
+/** The timeout of a fixture that starts and stops a server. The server's limits end earlier, and report its log. */
+export const SERVER_MS = START_MS + STOP_MS + 30_000
 
 /** The id of a sweep that version 2.0.1 finished. It can be viewed without Spark. */
 export const RELEASED_SWEEP = '5220bb464c5ff1a1'
@@ -91,10 +95,10 @@ export class Server {
     child.once('exit', (code, signal) => {
       if (this.child === child) this.died = `the server ended by itself (${signal ?? `exit code ${code}`})`
     })
-    const deadline = Date.now() + START_MS
-    while (!(await this.answers())) {
+    const deadline = AbortSignal.timeout(START_MS)
+    while (!(await this.answers(deadline))) {
       if (child.exitCode !== null || child.signalCode !== null) throw this.failure('ended before it answered')
-      if (Date.now() > deadline) {
+      if (deadline.aborted) {
         await this.down()
         throw this.failure(`did not answer within ${START_MS / 1000} s`)
       }
@@ -173,10 +177,10 @@ export class Server {
     await rm(this.data, { recursive: true, force: true })
   }
 
-  /** Returns whether the server's health check succeeds within two seconds. */
-  private async answers(): Promise<boolean> {
+  /** Returns whether the server's health check succeeds before the deadline. */
+  private async answers(deadline: AbortSignal): Promise<boolean> {
     try {
-      const response = await fetch(`${this.url}/api/health`, { signal: AbortSignal.timeout(2000) })
+      const response = await fetch(`${this.url}/api/health`, { signal: deadline })
       return response.ok
     } catch {
       return false

@@ -16,7 +16,7 @@ import {
   speed,
   until,
 } from './page.ts'
-import { Server } from './server.ts'
+import { SERVER_MS, Server } from './server.ts'
 import { measureBy, startRun } from './setup.ts'
 import { play } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
@@ -31,7 +31,7 @@ const test = base.extend({
       expect(server.died).toBe('')
       expect(server.log, 'the server prints no traceback').not.toContain('Traceback')
     },
-    { scope: 'worker' },
+    { scope: 'worker', timeout: SERVER_MS },
   ],
 })
 
