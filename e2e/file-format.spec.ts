@@ -53,7 +53,7 @@ test('an ambiguous table offers several interpretations, and previews the networ
   await expect(readings.first()).toContainText('header in line 1, source = V1, target = V2, 3 rows')
 })
 
-test('the chosen interpretation of a table sets the role of every column @long', async ({ page }) => {
+test('the chosen interpretation of a table sets the role of every column @slow', async ({ page }) => {
   const panel = await openFile(page, 'spans.csv', 'a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n')
   await panel.getByRole('button', { name: /^3 nodes and 3 links(?! over time)/ }).click()
   await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 3 links')
@@ -76,7 +76,7 @@ for (const [measure, roles] of Object.entries({ pdr: ['pdr', '-'], loss: ['-', '
       await expect(panel.getByRole('combobox', { name: `Column ${k + 3}` })).toHaveValue(role)
   })
 
-test('the user can assign a role to each column of a table @long', async ({ page }) => {
+test('the user can assign a role to each column of a table @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()
   for (const [k, role] of ['x', 'id', 'y'].entries())
