@@ -21,7 +21,7 @@ from tests.backend import sweep_worker
 from tests.backend.support import wait_for
 from tests.engine.run.measure.test_radio_budget import one_percent
 from tests.engine.run.records.test_untraced import BATCHES
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 from tests.impostors import FrozenTree
 from tests.spark_batch.support import folder
 
@@ -170,6 +170,17 @@ OF_FINAL_RESULTS = {
     Kind.HEALING_OVERLAPS,
 }  # fmt: skip
 """A session has no end, so the web UI shows these warnings beside its report, and does not announce them."""
+SAMPLE = {
+    None,
+    Kind.REMOVED_PARAMETER,
+    Kind.CODE,
+    Kind.OVERFLOW,
+    Kind.NO_EFFECT,
+    Kind.WARMUP,
+    Kind.OUT_OF_REACH,
+    Kind.HEALING_NOT_FINAL,
+}
+"""No warning, and warnings that arise before a run, during it and from its results."""
 
 
 def with_plugin(document):
@@ -206,7 +217,7 @@ def test_every_kind_of_warning_has_a_case():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("kind", CASES)
+@pytest.mark.parametrize("kind", [long_unless(kind in SAMPLE, kind) for kind in CASES])
 def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys):
     document = with_plugin(CASES[kind]) | {"seed": 1}
     run, in_python = issued(ringcast.run, document, engine="interpreted")

@@ -23,19 +23,12 @@ SMALL = {"kind": "geometric", "n": 12, "mean_degree": 5}
 WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100}
 TRAFFIC = {"publishers": 1, "subscribers": {"share": 0.2}, "rate_per_s": 0.2, "start_s": 15, "end_s": 60}
 
-SAMPLE = (
-    "mesh-17",
-    "Random geometric",
-    "drawn",
-    "file with positions",
-    "file with qualities",
-    "file without positions",
-)
-"""A built-in network, a generated network, and every kind of network that a user brings."""
-SAMPLE_FOR_COMBINATIONS = ("bremen", "Line", "drawn", *SAMPLE[3:])
-"""The same kinds, with smaller networks."""
-SAMPLE_OF_EXAMPLES = ("first-visit", "psvr-walk", "hash-brokers", "shen-loss", "out-of-reach")
-"""The default example, and examples with mobility, other protocols, loss and faults."""
+SAMPLE = ("mesh-17", "drawn", "file with positions", "file with qualities", "file without positions")
+"""A built-in network, and every kind of network that a user brings."""
+SAMPLE_FOR_COMBINATIONS = ("bremen", "Line", "file with positions", "file with qualities")
+"""A built-in network, a generated network, and files with positions and with link qualities."""
+SAMPLE_OF_EXAMPLES = ("psvr-walk", "out-of-reach")
+"""An example with mobility, and one with another protocol and faults."""
 
 
 @pytest.fixture(scope="module")
@@ -237,7 +230,14 @@ def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selec
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", ["Ideal", "Unfair scheduler", "As measured", "Unit disk", "IEEE 802.15.4"])
+@pytest.mark.parametrize(
+    "radio",
+    [
+        "Ideal",
+        "IEEE 802.15.4",
+        *(long_unless(False, x) for x in ("Unfair scheduler", "As measured", "Unit disk")),
+    ],
+)
 def test_every_protocol_delivers_on_every_radio_once_the_fix_for_any_warning_is_applied(user, radio):
     topology = NETWORKS["file with qualities" if radio == "As measured" else "file with positions"]
     _, before = user.choose({**PLAIN, "topology": topology}, "radio", RADIOS[radio])

@@ -79,8 +79,10 @@ def test_psvrs_algorithm_3_as_printed_restores_a_stale_table_entry_and_heals_lat
     [
         pytest.param("psvr", {}, 45, 31, id="psvr-45-31"),
         pytest.param("psvr2", {}, 6, 0, id="psvr2-6-0"),
-        pytest.param("psvr", VARIANTS[SAME_TREE]["params"], 11, 9, id="same-tree"),
-        pytest.param("psvr2", VARIANTS[NO_FALLBACK]["params"], 6, 4, id="no-fallback"),
+        pytest.param("psvr", VARIANTS[SAME_TREE]["params"], 11, 9, id="same-tree", marks=pytest.mark.long),
+        pytest.param(
+            "psvr2", VARIANTS[NO_FALLBACK]["params"], 6, 4, id="no-fallback", marks=pytest.mark.long
+        ),
     ],
 )
 def test_after_the_same_fault_psvr_heals_later_and_misses_more_deliveries_than_psvr2(
@@ -151,7 +153,7 @@ def test_a_hash_broker_serves_clients_that_move_and_is_replaced_when_it_fails() 
     assert views.node_columns(run.simulation)["home"][c7] == run.network.index("r4-4")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_spine_protocol_routes_publications_along_a_grid_column_and_then_along_rows() -> None:
     run = played("rows-meet-columns", 60.0)
     found = run.publications
@@ -195,13 +197,13 @@ def test_publications_for_an_unreachable_subscriber_are_stored_and_delivered_lat
     assert {round(p.delivered[s][0]) for p in late} == {53}
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_mobile_subscriber_receives_everything_with_phoenix_but_not_with_simple_routing() -> None:
     found = [played("passenger"), played("passenger", protocol="simple-routing", brokers="b*")]
     assert [[len(p.delivered) for p in run.publications] for run in found] == [[2] * 21, [2] * 5 + [1] * 16]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_stop() -> None:
     run = played("psvr-walk")
 
@@ -215,7 +217,7 @@ def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_st
     assert ratio(140, 180) < 0.2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_in_the_comparison_sweep_every_pubsub_protocol_delivers_exactly_once_until_the_fault() -> None:
     sweep = load_sweep(examples.document("protocols"))
     assert {spec.name for spec in sweep.protocols} == {

@@ -14,6 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast.cli import main
+from tests.engine.support import long_unless
 
 NAMES = [lesson.name for lesson in lessons.titles()]
 
@@ -72,7 +73,7 @@ def test_every_lesson_challenge_rejects_the_wrong_attempts_that_its_file_lists(n
     ("name", "solves"),
     [
         ("publish-subscribe", lambda p: len(p.delivered) == 3 and p.messages < 8),
-        ("the-printed-rule", lambda p: len(p.delivered) == 3 and p.duplicates == 0),
+        long_unless(False, "the-printed-rule", lambda p: len(p.delivered) == 3 and p.duplicates == 0),
     ],
 )
 def test_publishing_from_a_node_solves_a_challenge_exactly_if_the_result_meets_the_goal(name, solves):

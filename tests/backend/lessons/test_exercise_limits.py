@@ -87,8 +87,8 @@ PASSES = "passes 1 of 1 cases"
     [
         (hop_limit(22), "does not get"),
         (hop_limit(23), PASSES),
-        (forgets_after(3.9), "where a hop takes 2 s"),
-        (forgets_after(4.1), PASSES),
+        long_unless(False, forgets_after(3.9), "where a hop takes 2 s"),
+        long_unless(False, forgets_after(4.1), PASSES),
         ((ONCE, "256", "47"), "48 publications start"),
         ((ONCE, "256", "48"), PASSES),
         ((ONCE, "256", "4097"), "4,097 entries, but this exercise allows at most 4,096"),
@@ -96,7 +96,7 @@ PASSES = "passes 1 of 1 cases"
         (stuck_at(4, 4), "A fault wrote 4 into every entry of st.routes.behind"),
         pytest.param(stuck_at(7, 15), "A fault wrote 7 into every entry", marks=pytest.mark.long),
         pytest.param((LEASES, '", 0, 3)', '", 0, 15)'), PASSES, marks=pytest.mark.long),
-        ((LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z"),
+        long_unless(False, (LEASES, POSITIVE, POSITIVE[:-1] + " and c != 2:"), "unsubscribes from z"),
     ],
 )
 def test_an_answer_passes_if_it_just_meets_a_limit_of_the_exercise_and_fails_if_it_just_misses_it(
@@ -123,12 +123,18 @@ BEYOND_REACH = {
     "renewals for seven channels": (LEASES, "range(st.env.channels)", "range(7)"),
     "renewals to 22 neighbours": (LEASES, "if is_tree(st, v, j) and is_w", "if j < 22 and is_tree(st, v, j) and is_w"),
 }  # fmt: skip
-SIMILAR = ("22 positions", "the ring on four channels", "routes of 20 hops", "renewals to 22 neighbours")
-"""The answers to the flooding exercises meet the same limits."""
+SAMPLE = (
+    "22 neighbours",
+    "23 nodes",
+    "seven channels",
+    "routes of 40 s",
+    "a table that is cleared when it is full",
+)
+"""One answer for each limit."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", [long_unless(title not in SIMILAR, title) for title in BEYOND_REACH])
+@pytest.mark.parametrize("title", [long_unless(title in SAMPLE, title) for title in BEYOND_REACH])
 def test_the_checker_fails_an_answer_that_works_only_below_the_network_size_that_the_exercise_sets(title):
     name, *edits = BEYOND_REACH[title]
     task = lessons.exercise(name).task
@@ -139,13 +145,13 @@ def test_the_checker_fails_an_answer_that_works_only_below_the_network_size_that
     assert failure.kind in ("missed", "twice", "storm of messages")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_answer_that_floods_only_eight_neighbours_gets_a_ten_node_counterexample():
     report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and k < 8"), cases=1)
     assert (report.failure.kind, len(report.failure.scenario["topology"]["nodes"])) == ("missed", 10)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize(
     "answer", [gives_up_after(46), in_generations(47)], ids=["routes of 46 s", "generations of 47"]
 )

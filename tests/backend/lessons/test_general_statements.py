@@ -100,7 +100,7 @@ def test_lesson_4_the_publication_jumps_from_8_to_2_and_without_that_link_from_8
     assert (first, second) == ([(2, 3, 4), (8, 2, 6)], [(1, 2, 5), (2, 3, 4), (8, 1, 6)])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_6_the_copy_from_7_jumps_to_14_and_under_the_rule_of_the_papers_figure_4_to_13():
     _, all_links, figure, *_ = lessons.played("side-by-side").runs
     shared = [(1, 2, 3), (3, 4, 7), (4, 5, 6), (14, 15, 0), (15, 16, 19)]
@@ -108,7 +108,7 @@ def test_lesson_6_the_copy_from_7_jumps_to_14_and_under_the_rule_of_the_papers_f
     assert copies(figure.publications[0]) == sorted([*shared, (7, 13, 1), (13, 14, 1)])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_6_only_the_subscribers_deepest_in_the_grey_intervals_solve_its_challenge():
     player, winners = lessons.played("side-by-side"), []
     for node in player.runs[-1].network.ids:
@@ -120,7 +120,7 @@ def test_lesson_6_only_the_subscribers_deepest_in_the_grey_intervals_solve_its_c
     assert winners == ["n10"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_7_shows_each_error_of_algorithm_2_without_the_other():
     step_back, wrong_start, corrected, _ = lessons.played("the-printed-rule").runs
     # The extra copy starts outside a's interval from 3 to 15, although its own interval holds its goal.
@@ -129,7 +129,7 @@ def test_lesson_7_shows_each_error_of_algorithm_2_without_the_other():
     assert copies(wrong_start.publications[0]) == [(1, 2, 3), (3, 2, 7), (7, 2, 1)]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_7_only_the_copies_of_x_are_the_same_under_both_rules():
     def sent(node, rule):
         run = simulated(
@@ -141,7 +141,7 @@ def test_lesson_7_only_the_copies_of_x_are_the_same_under_both_rules():
     assert [node for node in ids if sent(node, "as-printed") == sent(node, "corrected")] == ["X"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_8_the_stale_entry_of_r_has_a_candidate_and_causes_needless_copies_until_it_is_replaced():
     lesson = lessons.played("leases").lesson
     noted, replaced = lesson.steps[1:3]
@@ -228,7 +228,7 @@ def test_lesson_8_the_last_publication_after_the_cut_is_made_while_only_the_rout
     assert (steps["periods"][-1]["layer"], latest.missing()) == (3, set())
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_9_the_bars_form_a_staircase_from_the_tree_upwards():
     lesson = lessons.played("healing").lesson
     run = Run(load_scenario(lesson.scenarios[0]))
@@ -236,7 +236,7 @@ def test_lesson_9_the_bars_form_a_staircase_from_the_tree_upwards():
     assert [period["layer"] for period in steps_of(run)["periods"]] == [1, 2, 3]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_9_the_same_fault_heals_within_a_few_seconds_at_most_nodes():
     start = continued("healing", 1)
     start.advance(start.now + 0.2)
@@ -250,7 +250,7 @@ def test_lesson_9_the_same_fault_heals_within_a_few_seconds_at_most_nodes():
     assert len(healed) > 17 / 2
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_10_more_links_usually_make_the_tree_cheaper():
     def sends(seed, degree):
         events = [event(15, "publish", str(node)) for node in range(0, 36, 3)]
@@ -262,7 +262,7 @@ def test_lesson_10_more_links_usually_make_the_tree_cheaper():
     assert all(sends(seed, 12) < sends(seed, 5) for seed in (1, 2, 3))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_11_a_publication_misses_the_subscription_while_the_row_is_broken():
     run = continued("rows-meet-columns", 1, {"do": "fail-node", "node": "r2-1"})
     for wait_s in (0, 30):
@@ -309,7 +309,7 @@ def test_lesson_14_is_true_of_its_network_and_its_runs():
     assert not left_out(managed_flood(mute=["F"]))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_14_its_outcomes_hold_for_most_seeds_and_only_one_node_solves_its_challenge():
     for missing, params in (("XY", {}), ("", {"routers": ["B"]}), ("", {"mute": ["F"]})):
         assert sum(left_out(managed_flood(seed=seed, **params)) == set(missing) for seed in range(20)) >= 16

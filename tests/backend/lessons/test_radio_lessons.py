@@ -121,7 +121,7 @@ def is_solved(node, x, y, wait_s=0.0):
     return {"solved": True, "refused": False}[player.judge(run.scenario, run.now).state]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_lesson_15_a_wide_area_solves_its_challenge_but_avoiding_a_relay_does_not():
     for x, y, wait_s in product((850, 1050, 1250), (500, 800, 1100), (0, 3.3)):
         assert is_solved("A", x, y, wait_s), (x, y)

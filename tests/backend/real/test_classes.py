@@ -273,7 +273,7 @@ def test_testbed_commands_restart_and_corrupt_the_protocol_objects_in_node_proce
     assert not {"rule failed", "malformed"} & mirror.counters.keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_real_node_processes_count_empty_batches_as_control_overhead(tmp_path, monkeypatch):
     monkeypatch.setenv(VARIABLE, "")  # so that the testbed's value is removed afterwards
     (tmp_path / "empty.py").write_text(

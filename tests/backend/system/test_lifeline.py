@@ -12,6 +12,7 @@ import psutil
 import pytest
 
 from tests.backend.support import wait_for
+from tests.engine.support import long_unless
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="needs SIGIO")]
 
@@ -76,7 +77,7 @@ def stuck(folder, *words):
                     process.kill()
 
 
-@pytest.mark.parametrize("name", ["SIGTERM", "SIGHUP", "SIGKILL"])
+@pytest.mark.parametrize("name", ["SIGTERM", long_unless(False, "SIGHUP"), "SIGKILL"])
 def test_a_hanging_plugin_process_ends_when_the_check_command_is_killed(tmp_path, name):
     with stuck(tmp_path, *CHECK) as (parent, family):
         if signal.getsignal(getattr(signal, name)) is signal.SIG_IGN:

@@ -76,7 +76,7 @@ def test_a_print_call_in_protocol_code_does_not_change_the_runs_digest(own_regis
     assert capsys.readouterr().out == "8 5 (slot 0) Pub(channel=0, publication=1)\n"
 
 
-@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("engine", ["interpreted", long_unless(False, "compiled")])
 def test_net_sender_returns_the_node_that_sent_the_received_message(own_registry, engine):
     """Both versions deliver under the number of the sender, which one of them reads from the message."""
     text = SOURCE.replace("publication: int", "publication: int\n    last: int")
@@ -227,7 +227,7 @@ def run_in_editor(sandbox, text, **changes):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("side", "order"), [(3, "fifo"), (30, "fifo"), (3, "random")])
+@pytest.mark.parametrize(("side", "order"), [(3, "fifo"), long_unless(False, 30, "fifo"), (3, "random")])
 @pytest.mark.parametrize(("storm", "most"), [*zip(STORMS, (3_000, 80_000, 80_000), strict=True)])
 def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order):
     topology, radio = {"kind": "grid", "rows": side, "cols": side}, {"kind": "ideal", "order": order}
@@ -322,7 +322,7 @@ def test_heavy_traffic_of_correct_code_is_not_reported_as_a_message_storm(sandbo
 @pytest.mark.parametrize(
     "name",
     [
-        long_unless(name in ("flooding", "psvr2", "aodv"), name)
+        long_unless(name == "flooding", name)
         for name, spec in registry.BUILT_IN.items()
         if "publish" in spec.services
     ],

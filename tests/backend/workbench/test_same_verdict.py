@@ -22,12 +22,11 @@ ANSWERS = {
     **{title: answer[1:] for title, answer in WRONG.items()},
 }
 SAMPLE = {
-    *(f"start of {name}" for name in NAMES),
-    *("a draft before the answer", "sends into every branch", "never ends a loop", "asks the neighbour"),
-    *("shares its memory", "puts a wrong protocol last", "takes for ever to settle", "promises nothing"),
+    *("start of write-flooding", "start of add-leases", "a draft before the answer", "never ends a loop"),
+    *("asks the neighbour", "shares its memory", "puts a wrong protocol last", "takes for ever to settle"),
     *("declares its routes as inputs", "takes no subscriptions"),
 }
-"""An answer for each kind of report, and the answers that depend on how the code is loaded."""
+"""Answers that pass, fail or are refused, and the answers that depend on how the code is loaded."""
 
 
 def in_editor(sandbox, exercise, text):
@@ -43,7 +42,7 @@ def test_the_editor_and_the_cli_grader_give_the_same_report_on_a_declarative_ans
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", NAMES[:2])
+@pytest.mark.parametrize("name", [NAMES[0], long_unless(False, NAMES[1])])
 def test_the_editor_and_the_grader_give_the_same_report_on_a_protocol_class(sandbox, name):
     text = lessons.exercise(name).code["start"].text
     assert in_editor(sandbox, usual_form(name), text) == graded(name, text).model_dump(mode="json")

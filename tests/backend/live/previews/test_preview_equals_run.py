@@ -25,6 +25,7 @@ from tests.engine.plain.test_tools import LINE, loaded
 from tests.engine.support import document_of, long_unless, play, publish, slow_unless, subscribe
 
 NAMES = [name for name, spec in protocols().items() if "publish" in spec.services]
+SAMPLE = ("flooding", "psvr2", "aodv", "brokers", "managed-flooding")
 RADIOS = [
     {"kind": "ideal"},
     {"kind": "ideal", "loss": 0.2},
@@ -103,7 +104,10 @@ def any_commands(r, run):
     return [*failure(where), r.choice(publishing or [{"do": "publish", "node": ids[0], "channel": "a"}])]
 
 
-@pytest.mark.parametrize("name", [slow_unless(name == "flooding", name) for name in NAMES])
+@pytest.mark.parametrize(
+    "name",
+    [slow_unless(name == "flooding", name) if name in SAMPLE else long_unless(False, name) for name in NAMES],
+)
 def test_every_protocol_does_what_its_preview_said(name):
     """Each radio has two previews in a row, so the second meets the first failure and the copies that are left."""
     outcomes = []

@@ -10,6 +10,7 @@ from random import Random
 import pytest
 
 from tests.backend.real.virtual import Mesh
+from tests.engine.support import long_unless
 
 NODES, TOPIC = range(3), "valve"
 pytestmark = pytest.mark.slow
@@ -47,9 +48,7 @@ class Site:
         return {self.brokers[k] for k in self.mesh.stations}
 
 
-@pytest.mark.parametrize(
-    "seed", [seed if seed < 3 else pytest.param(seed, marks=pytest.mark.long) for seed in range(40)]
-)
+@pytest.mark.parametrize("seed", [long_unless(seed == 0, seed) for seed in range(40)])
 def test_all_mqtt_brokers_end_with_the_latest_retained_value_that_a_running_node_knows(seed):
     random, site, latest, snapshots = Random(seed), Site(seed), None, [b""]
     missed = {k: set() for k in NODES}  # a returning node may first catch up on these publications

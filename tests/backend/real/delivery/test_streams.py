@@ -5,6 +5,7 @@ import pytest
 from backend.real.delivery import store
 from tests.backend.real.delivery.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line, ring
+from tests.engine.support import long_unless
 
 
 @pytest.mark.slow
@@ -125,7 +126,11 @@ def publish_at_rate(mesh, per_tick, ticks, size):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("links", [[(0, 1), (0, 2)], line(3), [(0, 3), (3, 1), (3, 2)]], ids=str)
+@pytest.mark.parametrize(
+    "links",
+    [long_unless(False, [(0, 1), (0, 2)]), long_unless(False, line(3)), [(0, 3), (3, 1), (3, 2)]],
+    ids=str,
+)
 def test_a_subscriber_behind_a_slow_link_delays_only_itself(links, monkeypatch, caplog):
     monkeypatch.setattr("backend.real.link.DATA_BYTES", 400_000)
     mesh = Mesh(links, "psvr2")

@@ -314,7 +314,7 @@ def test_publishing_an_invalid_message_raises_an_error(topic, size, qos, problem
         check(topic, bytes(size), qos)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_mesh_of_fifty_hosts_delivers_200_messages_per_simulated_second_in_order():
     links = [(k, k + 1) for k in range(50) if k % 10 < 9] + [(k, k + 10) for k in range(40)]
     mesh, subscribers, sent = Mesh(links, "psvr2", nodes=64), (9, 25, 40, 49), [b"%d" % k for k in range(400)]
