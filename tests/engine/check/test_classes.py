@@ -32,6 +32,7 @@ from tests.engine.check.classes import (
     loaded,
 )
 from tests.engine.check.exhaustive import search
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.slow
 
@@ -63,14 +64,16 @@ def replays(report):
     return verdict(load_scenario(report.failure.scenario)).fails
 
 
-@pytest.mark.parametrize("name", CORRECT)
+@pytest.mark.parametrize(
+    "name", [long_unless(x in ("stabilising", "corruptible", "leases"), x) for x in CORRECT]
+)
 def test_a_correct_protocol_class_passes_the_random_cases_of_the_checker(name):
     report = report_of(CORRECT[name], cases=12 if name in QUICK else 4)
     assert report.outcome == "passed", report.sentence
     assert sum(promise.deliveries for promise in report.promises) > 0
 
 
-@pytest.mark.parametrize("name", CORRECT)
+@pytest.mark.parametrize("name", [long_unless(x in ("flooding", "batches"), x) for x in CORRECT])
 def test_a_correct_protocol_class_passes_the_exhaustive_check(name):
     report = report_of(CORRECT[name], cases=0, exhaustive=True, nodes=3, promises=(Promise.QUIET,))
     assert report.outcome == "passed", report.sentence

@@ -149,6 +149,7 @@ def test_an_exercise_compares_no_runs(source):
     assert Checker(name, QUIET, times=Promises()).search([1]) is None
 
 
+@pytest.mark.long
 def test_the_check_catches_dvmrp_without_late_grafts_and_the_example_passes_its_counterexample():
     found = Checker(ringcast.register(OLD_DVMRP)[0].name).search([1])
     assert found.failure.kind is Kind.SPOILT

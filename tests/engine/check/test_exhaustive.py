@@ -232,7 +232,16 @@ def test_a_search_failure_that_a_normal_run_does_not_reproduce_is_marked_unconfi
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["mft", "sf", "phoenix", "simple-routing", "token-ring"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        long_unless(False, "mft"),
+        "sf",
+        long_unless(False, "phoenix"),
+        long_unless(False, "simple-routing"),
+        "token-ring",
+    ],
+)
 def test_default_schedule_search_finds_a_counterexample_if_a_protocol_needs_fifo_links(name):
     forget_assumptions(name)
     last, _ = search(name, short=True)
@@ -258,8 +267,8 @@ def test_search_finds_from_deliveries_alone_that_reordering_breaks_the_sf_protoc
     assert {"unsubscribe", "deliver-message"} <= set(actions(found))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), long_unless(False, "ringps", 1)])
+@pytest.mark.long
+@pytest.mark.parametrize(("name", "leavers"), [("psvr", 2), ("ringps", 1)])
 def test_search_over_timer_offsets_finds_a_missed_delivery_after_other_nodes_unsubscribe(name, leavers):
     found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
     assert found.failure.kind is Kind.MISSED
@@ -489,7 +498,7 @@ def test_exhaustive_search_ignores_an_exception_that_occurs_only_because_it_stop
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.parametrize("seed", [long_unless(x == 1, x) for x in range(1, 5)])
 @pytest.mark.parametrize(("period_s", "short"), [(0.3, True), (1.0, True), (10.0, True), (20.0, False)])
 def test_search_over_delayed_messages_finds_a_reordering_bug_for_various_timer_periods_and_seeds(
     period_s, short, seed

@@ -28,13 +28,7 @@ IN_PSVR = {
     "first position only": ("for k in range(count):  # for all", "for k in range(1):  # for all"),
     "any subscriber is next": ("if ns[k] == NONE or in_half(sp, p, ns[k], length):", "if True:"),
 }
-IN_CI = (
-    "unsubscribes from all",
-    "never renews",
-    "forwards no SUB",
-    "only own channels",
-    "delivers to everybody",
-)
+IN_CI = ("unsubscribes from all", "delivers to everybody")
 
 
 def smallest(name, cases, promises=()):

@@ -22,6 +22,7 @@ from engine.registry import BUILT_IN, PROTOCOLS, add
 from engine.scenario.scenario import load_scenario
 from tests.engine.check.exhaustive import finish, search
 from tests.engine.check.test_exhaustive import ANY_NEW, FIFO, actions, telling
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -188,7 +189,9 @@ def test_shrinking_a_counterexample_removes_an_event_that_only_lengthens_the_run
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("delay_s", [0.001, 0.01, 0.1, "0.05 * net.uniform(v)"])
+@pytest.mark.parametrize(
+    "delay_s", [long_unless(False, 0.001), long_unless(False, 0.01), 0.1, "0.05 * net.uniform(v)"]
+)
 def test_search_finds_a_reordering_bug_even_if_updates_are_sent_after_a_back_off(delay_s):
     result = finish(exhaustive.jobs(backing_off(delay_s, ANY_NEW), Task(), nodes=2)[0])
     assert result.found.failure.kind is Kind.MISSED

@@ -12,6 +12,7 @@ import pytest
 
 import engine
 from engine.compiled.fingerprint import fingerprint
+from tests.engine.support import long_unless
 
 KEYS = """
 import json
@@ -61,13 +62,14 @@ def unchanged(tmp_path_factory):
             set(),
         ),
         ({"layers/next_subscribers.py": another_body("find_next")}, {"psvr", "_gains"}),
-        (
+        long_unless(
+            False,
             {"layers/truth.py": another_body("work_out"), "core/medium/signals.py": "STEP += 1"},
             {"_work_out", "_hear"},
         ),
-        ({"core/rng.py": "P_PROTOCOL += 1", "kernels/bits.py": ""}, STACKS | {"_gains"}),
+        long_unless(False, {"core/rng.py": "P_PROTOCOL += 1", "kernels/bits.py": ""}, STACKS | {"_gains"}),
         ({"core/medium/medium.py": another_body("reception_loss")}, STACKS),
-        ({"compiled/memory.py": ""}, STACKS | {"_work_out", "_hear", "_gains"}),
+        long_unless(False, {"compiled/memory.py": ""}, STACKS | {"_work_out", "_hear", "_gains"}),
     ],
     ids=["not reached", "a layer", "kernels", "a method of net", "the medium", "a generator"],
 )

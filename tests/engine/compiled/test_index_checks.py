@@ -6,7 +6,7 @@ from engine.core.errors import PluginError
 from engine.registry import register
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import subscribe
+from tests.engine.support import long_unless, subscribe
 
 INDEX = "index .*out of (bounds|range)"
 NODE, SLOT = "there is no node", "slot -?99"
@@ -56,9 +56,15 @@ PROTOCOL = ProtocolSpec("indexing", layers=(SUBSCRIPTIONS, LAYER))
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
 @pytest.mark.parametrize(
-    ("field", "statements"), [("value", STATEMENTS), ("to", FAR_STATEMENTS)], ids=["near", "far"]
+    ("engine", "field", "statements"),
+    [
+        ("interpreted", "value", STATEMENTS),
+        ("compiled", "value", STATEMENTS),
+        ("interpreted", "to", FAR_STATEMENTS),
+        long_unless(False, "compiled", "to", FAR_STATEMENTS),
+    ],
+    ids=["near-interpreted", "near-compiled", "far-interpreted", "far-compiled"],
 )
 def test_an_index_beyond_either_end_is_reported_as_the_plugins_error(engine, field, statements, tmp_path):
     branches = "".join(f"    if st.par.statement == {k}:\n        {x}\n" for k, x in enumerate(statements))

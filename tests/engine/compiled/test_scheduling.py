@@ -68,7 +68,7 @@ def intervene(number, counts):
     [
         pytest.param("psvr ideal", marks=pytest.mark.long),
         "psvr unfair",
-        "psvr2 measured",
+        pytest.param("psvr2 measured", marks=pytest.mark.long),
         "hash ideal",
         pytest.param("hash unfair", marks=pytest.mark.long),
         pytest.param("mft ideal", marks=pytest.mark.long),

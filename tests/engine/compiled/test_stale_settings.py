@@ -113,6 +113,7 @@ def test_another_compiler_does_not_load_the_code_of_this_or_an_earlier_process()
     assert compilations("", *OTHER_COMPILERS) == [False] + [True] * len(OTHER_COMPILERS)
 
 
+@pytest.mark.long
 @pytest.mark.skipif(cache.BOUNDS, reason="all code checks its indices")
 def test_a_process_for_another_processor_or_with_index_checks_compiles_again():
     assert compilations("") == [True]

@@ -37,7 +37,7 @@ def command(r: Random, step: int) -> dict:
     ("settings", "mobility"),
     [
         ({"fading_db": 3, "coherence_s": 0.01, "field_bytes": 16}, {"kind": "static"}),
-        ({"acks": False, "field_bytes": 16}, {"kind": "static"}),
+        long_unless(False, {"acks": False, "field_bytes": 16}, {"kind": "static"}),
         long_unless(
             False,
             {"field_bytes": 16},

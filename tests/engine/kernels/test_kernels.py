@@ -38,7 +38,7 @@ def network_of(n: int, degree: float, seed: int) -> Network:
     return Gnp(kind="gnp", n=n, mean_degree=min(degree, n - 1)).build(seed, drawn=False)
 
 
-@pytest.mark.parametrize("seeds", [range(10), long_unless(False, range(10, 40))], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [range(4), long_unless(False, range(4, 40))], ids=["few", "many"])
 @pytest.mark.parametrize("way", PLAYED)
 def test_message_counts_computed_without_simulation_equal_those_of_the_simulator(
     way: str, seeds: range

@@ -15,7 +15,7 @@ from engine.layers.static_brokers import first_unreported
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.layers.test_growth import lines_run
-from tests.engine.support import document_of
+from tests.engine.support import document_of, long_unless
 
 
 def random_table(draw):
@@ -52,7 +52,9 @@ def test_optimised_filter_table_operations_match_naive_versions_even_on_corrupt_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["mft", "phoenix", "simple-routing"])
+@pytest.mark.parametrize(
+    "protocol", ["mft", long_unless(False, "phoenix"), long_unless(False, "simple-routing")]
+)
 def test_broker_protocols_need_under_5_times_the_function_calls_for_4_times_the_topics(protocol):
     def calls(count):
         events = [

@@ -12,7 +12,7 @@ from engine.core.warning_kinds import texts
 from engine.registry import protocol, protocols
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
-from tests.engine.support import legitimate, play, publish, scenario, subscribe
+from tests.engine.support import legitimate, long_unless, play, publish, scenario, subscribe
 
 ON_TREE = [spec.name for spec in protocols().values() if spec.stabilises and spec.name_of(Role.MAX_DEPTH)]
 ROW = [f"n{k}" for k in range(14)]
@@ -95,7 +95,7 @@ DEEPER = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ON_TREE)
+@pytest.mark.parametrize("name", [long_unless(x in ("psvr", "token-ring"), x) for x in ON_TREE])
 @pytest.mark.parametrize("case", ["deep-after-failure", "deep-after-joins"])
 def test_every_tree_protocol_recovers_when_failures_or_joins_deepen_the_spanning_tree(case, name):
     given = json.loads((Path(__file__).parents[1] / "scenarios" / f"{case}.json").read_text("utf-8"))

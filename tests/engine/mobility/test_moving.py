@@ -16,7 +16,7 @@ from engine.radios.unit_disk import UnitDisk
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 WALK = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 110}
 GROUPS = {"kind": "geometric", "groups": {"b": 6, "s": 6, "p": 1}, "side_m": 110, "range_m": 45}
@@ -84,7 +84,8 @@ def test_a_unicast_to_a_node_out_of_reach_is_lost() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "radio", [{"kind": "ideal"}, {"kind": "unit-disk"}, {"kind": "log-distance", "tx_dbm": -6}]
+    "radio",
+    [{"kind": "ideal"}, long_unless(False, {"kind": "unit-disk"}), {"kind": "log-distance", "tx_dbm": -6}],
 )
 def test_a_mobile_run_resumed_from_a_snapshot_has_the_same_digest(radio: dict[str, Any]) -> None:
     events = [

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 ROUTERS = {
     "kind": "explicit",
@@ -38,7 +38,10 @@ def test_a_mobile_client_attaches_to_the_nearest_router_in_range() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
+@pytest.mark.parametrize(
+    "protocol",
+    ["hash", long_unless(False, "rb"), long_unless(False, "spine"), long_unless(False, "phoenix"), "mft"],
+)
 def test_a_mobile_client_receives_the_publications_while_in_range_in_both_engines(protocol: str) -> None:
     """At 35 s, the client is 250 m from the last router. A run that is resumed half-way has the same digest, too."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]

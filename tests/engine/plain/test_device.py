@@ -25,7 +25,7 @@ from engine.run.why.without import Memories
 from ringcast import Protocol, Publication, message
 from tests.engine.plain.test_interface import Logging, nodes
 from tests.engine.run.code.test_code import traced
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -304,7 +304,7 @@ class Chatty(Logging):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("radio", [long_unless(x in ("ideal", "ieee802.15.4", "lora"), x) for x in RADIOS])
 def test_reading_changes_nothing_and_gives_the_same_values_after_snapshots_and_single_steps(radio):
     crowd = {"kind": "geometric", "n": 16, "mean_degree": 8, "side_m": 80}
     settings = RADIOS[radio] | ({"fading_db": 3, "coherence_s": 0.01} if radio in WITH_POWERS else {})

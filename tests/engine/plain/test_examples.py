@@ -10,7 +10,7 @@ import pytest
 
 import ringcast
 from engine.check.search import Checker
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
 GRAPH = nx.connected_watts_strogatz_graph(14, 4, 0.4, seed=3)
@@ -103,7 +103,7 @@ def test_the_examples_that_use_the_device_have_at_most_70_lines(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["geographic", "collection"])
+@pytest.mark.parametrize("name", ["geographic", long_unless(False, "collection")])
 def test_the_examples_that_use_the_device_keep_each_of_their_promises(name):
     (spec,) = ringcast.register(EXAMPLES / f"{name}.py")
     checker = Checker(spec.name)

@@ -14,7 +14,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.simulation.energy import radio_use
 from ringcast import Protocol, Publication, message
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -351,7 +351,7 @@ def test_a_run_continues_from_a_snapshot_as_if_it_had_not_stopped(pause_s):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("hash_seed", ["1", "2"])
+@pytest.mark.parametrize("hash_seed", ["1", long_unless(False, "2")])
 def test_the_digest_does_not_depend_on_pythons_hash_seed(hash_seed):
     code = "from tests.engine.plain.test_interface import digest_of_unordered as digest; print(digest())"
     environment = {**os.environ, "PYTHONHASHSEED": hash_seed}

@@ -198,6 +198,7 @@ def test_the_hash_of_a_class_changes_with_any_code_or_constant_that_it_uses(tmp_
     assert digest(RICH, "copy") == digest(RICH.replace("seen = 70", "seen = 71"), "unused variable")
 
 
+@pytest.mark.long
 def test_classes_with_any_python_idiom_keep_their_hash_when_sent_to_a_worker(tmp_path):
     sent = []
     for k, text in enumerate([RICH, *IDIOMS.values()]):

@@ -113,7 +113,7 @@ def rewound(spec):
     return run(spec).digest
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_class_gives_the_same_run_as_a_file_after_rewinding_and_in_another_process(tmp_path):
     jobs, digests = {}, {}
     for k, (name, text) in enumerate(SYNTAX.items()):

@@ -11,6 +11,7 @@ from engine.registry import BUILT_IN, add, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.slow
 
@@ -70,8 +71,8 @@ def test_the_loop_iteration_limit_of_a_state_check_grows_with_the_network_size()
     "given",
     [
         lambda file: file,
-        str,
-        lambda file: ringcast.register(file)[0],
+        long_unless(False, str),
+        long_unless(False, lambda file: ringcast.register(file)[0]),
         lambda file: ringcast.register(file)[0].name,
     ],
 )

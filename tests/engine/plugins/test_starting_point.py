@@ -36,9 +36,7 @@ def explained(run):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [long_unless(x in ("psvr", "hash", "mft", "managed-flooding", "token-ring"), x) for x in BUILT_IN]
-)
+@pytest.mark.parametrize("name", [long_unless(x in ("psvr", "managed-flooding"), x) for x in BUILT_IN])
 def test_a_copy_of_a_built_in_protocol_differs_only_in_name_and_gives_the_same_run(name):
     original = BUILT_IN[name]
     file, text = copy_of(original)

@@ -8,7 +8,7 @@ import ringcast
 from engine.run.run import Run
 from engine.run.why.answer import why
 from tests.engine.protocols.test_managed_flooding import NAME, on_lora
-from tests.engine.support import long_unless, play, publish, reached, subscribe
+from tests.engine.support import play, publish, reached, subscribe
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 CHAIN = {"a": 0, "b": 900, "c": 1800}
@@ -61,8 +61,8 @@ def test_a_subclass_that_replaces_start_drops_and_counts():
     assert ringcast.run(**exhausted(OwnStart)).report["counters"]["over_duty_cycle"] == 2
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("drop_above", "share"), [long_unless(False, 1, 0.75), (0.1, 0.6)])
+@pytest.mark.long
+@pytest.mark.parametrize(("drop_above", "share"), [(1, 0.75), (0.1, 0.6)])
 def test_the_european_duty_cycle_costs_a_busy_village_a_fifth_of_its_deliveries(tmp_path, drop_above, share):
     (tmp_path / "nodes.csv").write_text(VILLAGE)
     scenario = {

@@ -10,7 +10,7 @@ import pytest
 
 from engine.run.report import run_report
 from engine.run.run import Run
-from tests.engine.support import document_of, legitimate, play, publish, subscribe
+from tests.engine.support import document_of, legitimate, long_unless, play, publish, subscribe
 
 LEASES = {"lease_s": 3.0, "forget_s": 8.0}
 ONCE: dict[str, dict[str, Any]] = {
@@ -94,7 +94,7 @@ def test_with_filter_covering_a_subscription_crosses_a_link_once_per_side_that_h
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", [long_unless(x < 2, x) for x in range(6)])
 def test_filter_covering_saves_messages_and_loses_no_delivery_as_overlapping_filters_are_removed(
     seed: int,
 ) -> None:

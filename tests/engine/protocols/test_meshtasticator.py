@@ -3,10 +3,11 @@
 import pytest
 
 from ringcast.research.meshtasticator import CASES, compared
+from tests.engine.support import long_unless
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("layout", "period_s"), CASES)
+@pytest.mark.parametrize(("layout", "period_s"), [long_unless(x[0] == "valley-10", *x) for x in CASES])
 def test_managed_flooding_on_lora_agrees_with_meshtasticator(layout, period_s):
     reach, transmissions, delay = compared(layout, period_s)
     is_loaded = period_s == 100

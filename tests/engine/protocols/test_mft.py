@@ -188,7 +188,7 @@ def crowd(seed: int, mode: str) -> Document:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", ["paper", "access"])
-@pytest.mark.parametrize("seed", [long_unless(seed < 2, seed) for seed in range(4)])
+@pytest.mark.parametrize("seed", [long_unless(seed == 0, seed) for seed in range(4)])
 def test_all_stored_events_are_delivered_after_the_nodes_stop_moving(seed: int, mode: str) -> None:
     run = play(crowd(seed, mode), 60.0)
     assert any(s != NONE for row in run.simulation.sim.st.routes.owed for s in row)

@@ -69,7 +69,7 @@ def rooted(n):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2"])
+@pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "psvr2")])
 @pytest.mark.parametrize(
     ("graphs", "n", "count"),  # the connected graphs: OEIS A001187 if numbered, and otherwise A001349
     [
@@ -121,7 +121,9 @@ def random_case(seed):
 @pytest.mark.parametrize(
     "seeds", [long_unless(True, range(4)), long_unless(False, range(4, 40))], ids=["few", "many"]
 )
-@pytest.mark.parametrize("params", [{"parent": "sticky"}, {"max_neighbours": 3}], ids=["sticky", "few-links"])
+@pytest.mark.parametrize(
+    "params", [{"parent": "sticky"}, long_unless(False, {"max_neighbours": 3})], ids=["sticky", "few-links"]
+)
 @pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "psvr2")])
 def test_the_bound_holds_for_the_tree_that_the_nodes_have_built_after_a_fault(protocol, params, seeds):
     for seed in seeds:
@@ -161,7 +163,7 @@ def test_the_bound_does_not_cover_ringps():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shortcuts", RULES)
-@pytest.mark.parametrize("protocol", ["psvr", "ringps"])
+@pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "ringps")])
 def test_the_method_routes_counts_the_simulated_transmissions_with_every_rule(protocol, shortcuts):
     for seed in range(10):
         scenario = document(protocol, *random_case(seed), shortcuts=shortcuts)

@@ -40,7 +40,7 @@ def test_events_for_an_absent_subscriber_are_stored_only_at_its_last_broker() ->
     assert [row["cells"][-1] for row in table["rows"]] == ["10"]
 
 
-@pytest.mark.parametrize("seed", [long_unless(k < 2, k) for k in range(5)])
+@pytest.mark.parametrize("seed", [long_unless(k == 0, k) for k in range(5)])
 def test_mobile_subscribers_get_every_event_exactly_once(seed: int) -> None:
     """Subscribers move among static brokers for a minute, and then stop beside them."""
     r, subscribers = Random(seed), [f"s{k}" for k in range(5)]

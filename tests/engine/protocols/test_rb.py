@@ -55,7 +55,7 @@ def test_chord_ids_of_20000_nodes_are_distinct_and_in_range() -> None:
     assert 0 <= min(ids) < max(ids) < SIZE
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_subscription_takes_about_half_of_log2_n_plus_one_hops() -> None:
     """½·log₂ N + 1 is an upper approximation; the reference has 1,700 messages for 450 subscriptions of 64 peers."""
     run = begin({"kind": "zones", "Z": 8}, [], lease_s=100.0, forget_s=300.0, records=500)

@@ -19,6 +19,7 @@ from engine.registry import protocol
 from tests.engine.support import (
     FakeNet,
     document_of,
+    long_unless,
     play,
     publish,
     reached,
@@ -84,7 +85,7 @@ def agree_on_positions(st, n, same_length):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("states", [150, pytest.param(3000, marks=pytest.mark.long)])
-@pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps"])
+@pytest.mark.parametrize("name", ["psvr", long_unless(False, "psvr2"), long_unless(False, "ringps")])
 def test_each_copy_of_a_publication_causes_at_most_2n_messages_on_a_corrupt_ring_of_n_nodes(name, states):
     spec, longest = protocol(name), 0
     (pub,) = (m.type for m in spec.messages if m.name == "PUB")

@@ -6,10 +6,11 @@ from statistics import fmean
 import pytest
 
 from ringcast.research.contikimac import CASES, means, row
+from tests.engine.support import long_unless
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["grid-flood", "hidden-star"])
+@pytest.mark.parametrize("name", [long_unless(False, "grid-flood"), "hidden-star"])
 def test_the_mean_of_20_seeds_is_within_the_widened_range_of_the_firmware(name):
     case = CASES[name]
     found, firmware = means(name), case["firmware"]

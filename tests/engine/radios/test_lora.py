@@ -23,7 +23,7 @@ from engine.scenario.scenario import as_document, in_full, load_scenario
 from engine.sweeps.document import load_sweep
 from tests.engine import odd
 from tests.engine.cases import differences, seen
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 from tests.minimal import MINIMAL, Ping
 
 # Semtech's SX126x driver 2.3.2 computed these air times.
@@ -229,7 +229,9 @@ def test_random_frames_arrive_as_an_independent_model_says(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("load", "expected"), [(0.25, 0.622), (0.5, 0.387), (1.0, 0.150)])
+@pytest.mark.parametrize(
+    ("load", "expected"), [long_unless(False, 0.25, 0.622), (0.5, 0.387), long_unless(False, 1.0, 0.150)]
+)
 def test_pure_aloha_delivers_the_share_that_its_formula_gives(load, expected):
     circle = [(500 * math.cos(k * math.tau / 20), 500 * math.sin(k * math.tau / 20)) for k in range(20)]
     sim = air([(0, 0), *circle], [list(range(1, 21)), *[[0]] * 20])

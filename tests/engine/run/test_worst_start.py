@@ -22,7 +22,7 @@ def rounds_of(document: dict[str, Any], layer: str = "all") -> int | None:
     return found
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_worst_start_search_finds_a_state_at_least_as_slow_to_recover_as_random_ones() -> None:
     found = worst(BASE, tries=36, layer="ring")
     assert found.tries == 36

@@ -15,6 +15,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import UnclearFormat
 from engine.scenario.read_file import open_file
+from tests.engine.support import long_unless
 
 pytestmark = pytest.mark.slow
 
@@ -67,7 +68,7 @@ WRITERS = {
 }
 
 
-@pytest.mark.parametrize("divider", [" ", ",", ";", "\t"])
+@pytest.mark.parametrize("divider", [" ", ",", long_unless(False, ";"), long_unless(False, "\t")])
 @pytest.mark.parametrize("writer", WRITERS)
 def test_an_exported_graph_is_read_unchanged_or_reported_as_ambiguous(writer, divider):
     unclear = 0

@@ -51,7 +51,9 @@ def recorded(document):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize(
+    "radio", [long_unless(x not in ("unfair", "unit-disk", "standard", "sleeping"), x) for x in RADIOS]
+)
 @pytest.mark.parametrize("protocol", ["managed-flooding", long_unless(False, "mpl"), "shen"])
 def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, radio):
     settings, step_m = RADIOS[radio]

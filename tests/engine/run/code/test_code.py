@@ -328,8 +328,8 @@ def step_with_its_lines(run):
     return ran
 
 
-# Between them, these have tables, routed messages, brokers, a class, and no publications.
-USUAL = ("psvr", "hash", "brokers", "managed-flooding", "token-ring")
+# With PSVR on a shared medium, these have tables, routed messages, a class, and no publications.
+USUAL = ("hash", "managed-flooding", "token-ring")
 RADIOS = [
     *(long_unless(name in USUAL, name, {"kind": "ideal"}) for name in BUILT_IN),
     ("psvr", {"kind": "log-distance"}),

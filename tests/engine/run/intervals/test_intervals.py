@@ -3,7 +3,7 @@
 import json
 import random
 from collections import Counter
-from itertools import pairwise
+from itertools import pairwise, product
 
 import networkx as nx
 import numpy as np
@@ -189,13 +189,8 @@ FAULTS = {
 @pytest.mark.parametrize(
     ("protocol", "fault"),
     [
-        long_unless(
-            protocol == "psvr" or (protocol, fault) in {("psvr2", "node"), ("ringps", "ring")},
-            protocol,
-            fault,
-        )
-        for protocol in ("psvr", "psvr2", "ringps")
-        for fault in FAULTS
+        long_unless(case in {("psvr", "messages"), ("psvr", "ring"), ("psvr2", "node")}, *case)
+        for case in product(("psvr", "psvr2", "ringps"), FAULTS)
     ],
 )
 def test_under_faults_the_description_says_only_what_has_happened(protocol, fault):

@@ -23,6 +23,7 @@ from ringcast.declare import (
     Publish,
     is_subscribed,
 )
+from tests.engine.support import long_unless
 
 ENGINES = ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)]
 NO_PAIRS = {"pairs": 0, "delivered": 0, "kept": 0, "on_its_way": 0, "missed": 0}
@@ -81,7 +82,7 @@ FLOOD = Layer("flood", state=Flood, on={Publish: on_publish, Pub: on_pub})
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("duration_s", [3, 12, 40])
+@pytest.mark.parametrize("duration_s", [3, 12, long_unless(False, 40)])
 def test_independent_loss_on_a_line_gives_the_analytic_delivery_ratio_for_any_run_duration(duration_s):
     """A publication crosses four links that each lose a fifth, and needs a second for that."""
     found = []

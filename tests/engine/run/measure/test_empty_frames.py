@@ -117,14 +117,18 @@ def test_the_overhead_for_subscriptions_is_unknown_if_a_class_sends_empty_frames
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize(
+    "radio", [long_unless(x in ("ideal", "measured", "ieee802.15.4"), x) for x in RADIOS]
+)
 def test_the_empty_frames_of_a_class_cost_the_same_as_control_messages(radio):
     shared, separate = twins(register(Envelope)[0].name, radio, (True, False))
     assert costs(shared) == costs(separate)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize(
+    "radio", [long_unless(x in ("ideal", "measured", "ieee802.15.4"), x) for x in RADIOS]
+)
 def test_the_empty_frames_of_a_declared_protocol_cost_the_same_as_control_messages(declared, radio):
     shared, separate = twins(declared, radio, (1, 0))
     assert costs(shared) == costs(separate)

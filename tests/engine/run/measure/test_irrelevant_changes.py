@@ -57,7 +57,7 @@ def resumed_snapshot(original):
     return run
 
 
-USUAL = ("flooding", "psvr", "hash", "mft", "mpl", "managed-flooding")
+USUAL = ("psvr", "mft", "managed-flooding")
 CHANGES = (ignored_request, late_subscription, longer_end, other_names, resumed_snapshot)
 OF_CONTROL = (late_subscription, longer_end)
 """The changes that affect control messages, and the state that these maintain."""

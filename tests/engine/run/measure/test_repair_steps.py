@@ -83,9 +83,7 @@ def random_fault(random, run):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [long_unless(x in ("psvr", "shen", "hash", "token-ring"), x) for x in JUDGED]
-)
+@pytest.mark.parametrize("name", [long_unless(x in ("psvr", "token-ring"), x) for x in JUDGED])
 def test_the_steps_and_the_periods_without_errors_add_up_to_the_reported_healing_time(name):
     random, declared = Random(name), {p.name for p in BUILT_IN[name].all_params()}
     params = {"lease_s": 2, "forget_s": 5} if "forget_s" in declared else {}

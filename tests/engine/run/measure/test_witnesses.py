@@ -5,8 +5,10 @@ import pytest
 from engine.run.measure.metrics import METRICS
 from tests.engine.run.measure.witness_runs import RADIOS, Runs
 from tests.engine.run.measure.witnesses import WITNESSES
-from tests.engine.support import play
+from tests.engine.support import long_unless, play
 
+USUAL = ("ideal", "log-distance ieee802.15.4", "unit-disk simple", "unit-disk low-power-listening", "lora")
+EVERY_RADIO = [long_unless(radio in USUAL, radio) for radio in RADIOS]
 WITNESSED = {name for names in WITNESSES.values() for name in names}
 
 
@@ -45,13 +47,13 @@ def objects(check, runs):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("check", WITNESSES, ids=lambda check: check.__name__)
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("radio", EVERY_RADIO)
 def test_each_witness_agrees_on_every_radio(radio, check):
     check(Runs(radio))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("radio", EVERY_RADIO)
 def test_a_witness_objects_if_its_metric_looks_too_good(radio):
     def is_noticed(metric):
         runs = Runs(radio, flattering(metric))

@@ -10,7 +10,7 @@ from engine.run.records.by_filter import ByFilter
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.layers.test_growth import lines_run
-from tests.engine.support import SHORT_LEASES, document_of
+from tests.engine.support import SHORT_LEASES, document_of, long_unless
 
 GRID = {"kind": "grid", "rows": 2, "cols": 3}
 BY_FILTER = [name for name, spec in BUILT_IN.items() if any(layer.judge.by_filter for layer in spec.judged)]
@@ -49,7 +49,11 @@ def churn(protocol, params, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "params"), [*((name, {}) for name in BY_FILTER), *OPTIONS], ids=str)
+@pytest.mark.parametrize(
+    ("protocol", "params"),
+    [*(long_unless(name == "hash", name, {}) for name in BY_FILTER), *OPTIONS],
+    ids=str,
+)
 def test_rechecking_only_changed_filters_finds_the_same_wrong_variables_as_checking_all(
     protocol, params, monkeypatch
 ):
@@ -69,7 +73,7 @@ def test_rechecking_only_changed_filters_finds_the_same_wrong_variables_as_check
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", BY_FILTER)
+@pytest.mark.parametrize("protocol", [long_unless(x in ("hash", "brokers"), x) for x in BY_FILTER])
 def test_checking_subscription_tables_for_4_times_the_topics_costs_at_most_5_times_the_work(protocol):
     def lines(count):
         """Count the Python lines that are executed while nodes subscribe to `count` channels."""

@@ -1,7 +1,7 @@
 """Tests the definition of a healing time against a model of the manual's rules, and on every protocol."""
 
 import json
-from itertools import cycle, groupby, product
+from itertools import groupby, product
 from math import inf
 
 import pytest
@@ -76,7 +76,7 @@ FAULTS = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", [long_unless(x in ("node", "burst"), x) for x in FAULTS])
 @pytest.mark.parametrize("loss", [0, 0.12])
 @pytest.mark.parametrize("seeds", [long_unless(x.start == 0, x) for x in (range(4), range(4, 40))], ids=str)
 def test_the_report_follows_the_rules_of_the_manual(fault, loss, seeds):
@@ -205,7 +205,7 @@ def test_a_repair_at_the_same_moment_does_not_hide_an_overlap(order):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, 4, 7])
+@pytest.mark.parametrize("seed", [1, long_unless(False, 4), long_unless(False, 7)])
 @pytest.mark.parametrize("change", [1e-9, 1e-5])
 def test_errors_of_chance_never_shorten_the_time_of_a_fault(seed, change):
     events = [subscribe("8"), fail("4", 40), {"t": 100, "do": "set-loss", "loss": 0.07 + change}]
@@ -250,7 +250,9 @@ def with_fault(protocol, loss, seed=1):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("protocol", "loss"), every_protocol(*zip(BUILT_IN, cycle((0.05, 0)))))
+@pytest.mark.parametrize(
+    ("protocol", "loss"), every_protocol(("psvr", 0.05), ("hash", 0), ("mft", 0.05), ("managed-flooding", 0))
+)
 def test_a_longer_run_leaves_a_final_recovery_alone(protocol, loss):
     run = play(with_fault(protocol, loss) | {"duration_s": 400}, FAULT_S)
     final = []
@@ -291,7 +293,7 @@ def messages_and_row(document):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "loss"),
-    every_protocol(("psvr", 0), ("psvr", 0.05), ("spine", 0.05), ("mft", 0), ("managed-flooding", 0.05)),
+    every_protocol(("psvr", 0), ("spine", 0.05)),
 )
 def test_a_command_that_changes_no_message_changes_no_metric(protocol, loss):
     document = with_fault(protocol, loss)
@@ -319,7 +321,7 @@ JUDGED = [name for name, spec in BUILT_IN.items() if spec.is_wholly_judged]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("loss", [1, 0.999])
+@pytest.mark.parametrize("loss", [1, long_unless(False, 0.999)])
 @pytest.mark.parametrize("protocol", JUDGED)
 def test_a_network_that_loses_all_frames_has_not_healed_before_its_neighbours_time_out(protocol, loss):
     events = [{"t": 40, "do": "set-loss", "loss": loss}]

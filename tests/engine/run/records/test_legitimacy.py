@@ -4,11 +4,18 @@ import pytest
 
 from engine.registry import PROTOCOLS
 from engine.run.records.legitimacy import Legitimacy
-from tests.engine.support import play, subscribe
+from tests.engine.support import long_unless, play, subscribe
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.judged])
+@pytest.mark.parametrize(
+    "name",
+    [
+        long_unless(name in ("psvr", "hash", "spine", "mft", "token-ring"), name)
+        for name, spec in PROTOCOLS.items()
+        if spec.judged
+    ],
+)
 def test_cached_counts_of_wrong_variables_always_equal_a_fresh_count(name: str) -> None:
     spec = PROTOCOLS[name]
     requests = [subscribe("1"), {**subscribe("5"), "t": 8, "channel": "late"}] if spec.services else []

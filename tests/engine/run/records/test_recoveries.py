@@ -12,7 +12,7 @@ from engine.run.records.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.run.measure.metric_cases import row_of
-from tests.engine.support import THREE_BROKERS, play, publish, scenario, subscribe, walkers
+from tests.engine.support import THREE_BROKERS, long_unless, play, publish, scenario, subscribe, walkers
 
 LINE = {"kind": "line", "n": 8}
 
@@ -287,7 +287,7 @@ LATE = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", LATE)
+@pytest.mark.parametrize("fault", [long_unless(x in ("timer", "loss"), x) for x in LATE])
 def test_a_subscription_never_shortens_the_healing_after_a_fault_that_shows_late(fault):
     def run_with(*changes):
         events = [subscribe("3", "a"), subscribe("2", "b"), *LATE[fault], *changes]

@@ -79,7 +79,7 @@ def test_a_new_subscriber_in_figure_4_takes_over_the_positions_from_the_previous
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [long_unless(k == 0, k) for k in range(3)])
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2", "ringps"])
+@pytest.mark.parametrize("protocol", ["psvr", "psvr2", long_unless(False, "ringps")])
 def test_on_a_random_network_exactly_the_positions_before_the_new_subscriber_change(protocol, seed):
     graph = nx.connected_watts_strogatz_graph(14, 3, 0.6, seed=seed)
     nodes, links = [{"id": f"v{v}"} for v in graph], [[f"v{a}", f"v{b}"] for a, b in graph.edges]

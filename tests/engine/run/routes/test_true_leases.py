@@ -134,10 +134,16 @@ EXPECTED = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("protocol", "seeds"), [("psvr", 8), long_unless(False, "ringps", 3), ("psvr2", 3), ("shen", 1)]
+    ("protocol", "seeds"),
+    [
+        ("psvr", 1),
+        ("psvr2", 1),
+        ("shen", 1),
+        *(long_unless(False, *x) for x in (("psvr", 8), ("ringps", 3), ("psvr2", 3))),
+    ],
 )
 def test_each_fact_agrees_with_the_nodes_after_random_unsubscriptions_and_faults(protocol, seeds):
-    """Each of these 45 runs has three unsubscriptions and two faults."""
+    """Each run has three unsubscriptions and two faults."""
     seen = Counter()
     for loss in (0.0, 0.03, 0.1):
         for seed in range(seeds):
@@ -145,7 +151,7 @@ def test_each_fact_agrees_with_the_nodes_after_random_unsubscriptions_and_faults
     assert EXPECTED[protocol] <= (+seen).keys()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_each_fact_agrees_with_200_nodes_and_watching_changes_no_digest():
     seen = Counter()
     run = check_run("psvr", 0, 0.0, seen, nodes=200)

@@ -14,7 +14,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from ringcast import Protocol, Publication, message
 from ringcast.research import meshtasticator
-from tests.engine.support import document_of, play, publish
+from tests.engine.support import document_of, long_unless, play, publish
 
 TOWN = meshtasticator.FOLDER / "town-20.csv"
 SLOW_RADIO = {
@@ -45,7 +45,7 @@ def grid(protocol, radio, duration_s, **params):
     return play(document_of(protocol, topology, [], duration_s, radio=radio, params=params, **more))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_following_the_advice_restores_flooding_at_one_kilobit():
     def town(duration_s, **params):
         workload = {"publishers": 3, "subscribers": 20, "rate_per_s": 0.005, "start_s": 600}
@@ -82,7 +82,18 @@ def test_the_limit_is_a_quarter_of_the_air_time(bitrate_bps, is_overloaded):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["psvr", "psvr2", "shen", "source-trees", "brokers", "spine", "rb"])
+@pytest.mark.parametrize(
+    "protocol",
+    [
+        "psvr",
+        long_unless(False, "psvr2"),
+        long_unless(False, "shen"),
+        long_unless(False, "source-trees"),
+        "brokers",
+        "spine",
+        long_unless(False, "rb"),
+    ],
+)
 def test_the_advised_periods_are_valid_and_end_the_overload(protocol):
     radio = {"kind": "unit-disk", "bitrate_bps": 5000}
     (warning,) = texts(grid(protocol, radio, 60).warnings())

@@ -48,7 +48,7 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", [long_unless(x != "rb", x) for x in PROTOCOLS])
+@pytest.mark.parametrize("protocol", [long_unless(x == "psvr", x) for x in PROTOCOLS])
 def test_the_observation_about_every_missed_delivery_after_a_node_failure_is_true(protocol: str) -> None:
     checked = 0
     for network in NETWORKS:
@@ -65,7 +65,7 @@ def test_the_observation_about_every_missed_delivery_after_a_node_failure_is_tru
 
 @pytest.mark.slow
 @pytest.mark.parametrize("count", [1, long_unless(False, None)])
-@pytest.mark.parametrize("protocol", [long_unless(x in ("shen", "hash"), x) for x in PROTOCOLS])
+@pytest.mark.parametrize("protocol", [long_unless(x == "hash", x) for x in PROTOCOLS])
 def test_every_missed_delivery_after_a_node_failure_gets_a_verified_cause(
     protocol: str, count: int | None
 ) -> None:

@@ -117,7 +117,7 @@ def study(names, count):
     return sum(counts[family, True] for family in Family), counts.total()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_cause_is_confirmed_for_most_of_a_sample_of_missed_deliveries(own_registry):
     why_study.protocol_names()
     confirmed, total = study(["psvr", "shen", "sb", "simple-routing", "plumtree"], 2)

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.engine.run.why.test_why import cause_of
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 5}
 EVENTS = [subscribe("4", t=30), publish("0", 32)]
@@ -36,7 +36,11 @@ def delivers(run, v=4):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("protocol", "fault"), [*(("shen", fault) for fault in FAULTS), ("psvr", "burst"), ("spine", "burst")]
+    ("protocol", "fault"),
+    [
+        long_unless(x[0] == "shen", *x)
+        for x in [*(("shen", fault) for fault in FAULTS), ("psvr", "burst"), ("spine", "burst")]
+    ],
 )
 def test_a_fault_that_has_stopped_a_subscription_is_named(protocol, fault):
     events, words, effect = FAULTS[fault]

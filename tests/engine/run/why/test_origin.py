@@ -89,9 +89,7 @@ def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "protocol", [long_unless(x in ("psvr", "hash", "mft", "mpl", "managed-flooding"), x) for x in PROTOCOLS]
-)
+@pytest.mark.parametrize("protocol", [long_unless(x in ("psvr", "managed-flooding"), x) for x in PROTOCOLS])
 def test_a_replay_confirms_which_event_is_reported_to_have_set_each_value_in_the_inspector(
     protocol: str,
 ) -> None:

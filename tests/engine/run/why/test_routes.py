@@ -17,7 +17,7 @@ from ringcast import Protocol, Publication, message
 from tests.engine.plain.classes_for_runs import Batcher
 from tests.engine.run.measure.test_recount import PUBLISHERS, detour, explicit, scenario_of
 from tests.engine.run.why.test_why import again
-from tests.engine.support import document_of, publish, subscribe, subscriber_away
+from tests.engine.support import document_of, long_unless, publish, subscribe, subscriber_away
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -101,7 +101,10 @@ def with_class(cls, links, subscribers):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", PUBLISHERS)
+@pytest.mark.parametrize(
+    "name",
+    [long_unless(x in ("psvr", "hash", "mft", "aodv", "mpl", "managed-flooding"), x) for x in PUBLISHERS],
+)
 def test_every_protocol_has_routes_of_the_reported_length_despite_losses_and_faults(name):
     assert max(len(row["way"]) for row in routes(scenario_of(name, "measured", "light", True), 4)) > 1
 

@@ -132,7 +132,11 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 @pytest.mark.parametrize("protocol", ["psvr2", long_unless(False, "aodv"), "mft", long_unless(False, "hash")])
 @pytest.mark.parametrize(
     ("do", "did"),
-    [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was removed")],
+    [
+        ("unsubscribe", "unsubscribed"),
+        ("fail-node", "was switched off"),
+        long_unless(False, "remove-node", "was removed"),
+    ],
 )
 def test_a_missed_delivery_is_explained_by_the_subscriber_leaving_during_transit(
     protocol: str, do: str, did: str

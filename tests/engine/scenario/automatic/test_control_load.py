@@ -7,6 +7,7 @@ from engine.registry import BUILT_IN
 from engine.run.simulation.energy import radio_use
 from engine.scenario.automatic.control_load import control_loads
 from tests.engine.scenario.automatic.test_automatic_values import GRID, TRAFFIC, document, finished, started
+from tests.engine.support import long_unless
 
 TOWN = {"kind": "geometric", "n": 20, "mean_degree": 6}
 PERIODIC = [name for name, spec in BUILT_IN.items() if any(layer.every for layer in spec.layers)]
@@ -14,7 +15,12 @@ PERIODIC = [name for name, spec in BUILT_IN.items() if any(layer.every for layer
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", [name for name in PERIODIC if name != "aodv"]
+    "name",
+    [
+        long_unless(name in ("psvr", "hash", "spine", "mft", "mpl"), name)
+        for name in PERIODIC
+        if name != "aodv"
+    ],
 )  # AODV is silent without traffic
 def test_the_estimate_is_within_a_factor_of_two_of_the_simulated_load(name):
     run = started(document(GRID, name, radio={"kind": "lora", "preset": "short-fast", "shadowing_db": 0}))
