@@ -175,7 +175,7 @@ test.describe('on a small phone', () => {
     await expect(page.locator('div.repair')).toBeInViewport({ ratio: 1 })
   })
 
-  test('the visitor can switch the publisher off, and go on to the experiments @slow', async ({ page }) => {
+  test('the visitor can switch the publisher off, and go on to the experiments @long', async ({ page }) => {
     await press(page, 'Publish again')
     await expect(caption(page)).toContainText('Node F is off, so node A has published.')
     await expect(caption(page)).toContainText('has reached 3 of 3 subscribers.')

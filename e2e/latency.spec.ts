@@ -9,7 +9,7 @@ import { pause, play } from './time.ts'
 const CLICKS = MEASURING ? 50 : 6
 const ALLOWED_MS = 150
 
-test('each click that switches a node off or on repaints it, within the limit when measuring @slow', async ({
+test('each click that switches a node off or on repaints it, within the limit when measuring @long', async ({
   page,
 }) => {
   test.setTimeout(180_000)

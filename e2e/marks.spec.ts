@@ -27,7 +27,7 @@ async function advance(page: Page, to: number): Promise<void> {
   await caughtUp(page)
 }
 
-test('after a fault, the legend is short, and the arcs wait until they are asked for @slow', async ({
+test('after a fault, the legend is short, and the arcs wait until they are asked for @long', async ({
   page,
 }) => {
   const [legend, arcs] = [page.getByTestId('symbols'), page.getByTestId('arcs')]

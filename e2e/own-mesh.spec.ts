@@ -31,7 +31,7 @@ const NODES = Object.fromEntries(
 
 test.use({ reducedMotion: 'reduce' })
 
-test('a dropped table of signals runs on LoRa, and its cards follow another preset and a link @slow', async ({
+test('a dropped table of signals runs on LoRa, and its cards follow another preset and a link @long', async ({
   page,
 }) => {
   await openSession(page, MESH)

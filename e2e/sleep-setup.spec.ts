@@ -4,7 +4,7 @@ import { MESH, conditions, expect, newRun, openCondition, openSession } from './
 import { entry, openSweepPage } from './setup.ts'
 import { sentence } from './story.ts'
 
-test('sleeping radios deliver after a hurried start-up, and can be swept @slow', async ({ page }) => {
+test('sleeping radios deliver after a hurried start-up, and can be swept @long', async ({ page }) => {
   await openSession(page, MESH)
   const panel = await openCondition(page, 'Radio')
   await entry(page, 'Sleeping radios').click()

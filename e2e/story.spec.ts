@@ -125,7 +125,7 @@ const LOSSY = {
   duration_s: 100,
 }
 
-test('a healing time becomes final and outlasts a relapse, also after rewinding @slow', async ({ page }) => {
+test('a healing time becomes final and outlasts a relapse, also after rewinding @long', async ({ page }) => {
   const lane = page.getByTestId('stabilised')
   await openSession(page, LOSSY)
   await stepTo(page, 25)
