@@ -13,11 +13,10 @@ from spark_batch.spark.session import Session
 from tests.notebook import NOTEBOOK, executed
 from tests.spark_batch.support import folder, rows, unequal_reach
 
-pytestmark = pytest.mark.slow
-
 ROOT = Path(__file__).parents[2]
 
 
+@pytest.mark.long
 @unequal_reach
 def test_the_example_sweep_compares_two_protocols_without_errors(session: Session, tmp_path: Path) -> None:
     document = json.loads((ROOT / "examples/sweeps/density.json").read_text())
@@ -29,6 +28,7 @@ def test_the_example_sweep_compares_two_protocols_without_errors(session: Sessio
     assert pairs[["a", "b", "n"]].to_numpy().tolist() == [["PSVR", "single tree", 2]] * 4 * 3
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("own_registry")
 @unequal_reach
 def test_the_notebooks_stored_outputs_match_a_fresh_execution(

@@ -130,7 +130,7 @@ def test_spark_gives_the_tables_of_the_sweeps_rows_and_fails_an_action_only_for_
         lazy.collect()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_renaming_in_the_manual_lets_describe_and_dropna_read_an_axis_with_a_dot(session):
     (renaming,) = re.findall(r"`(df\.toDF.*?)`", (ROOT / "docs/spark.md").read_text("utf-8"))
     base = {"topology": {"kind": "line", "n": 2}, "protocol": "flooding", "duration_s": 1}

@@ -12,6 +12,16 @@ from ringcast.research.bench.ns3.cases import CASES, Case, Outcome
 from tests.engine.support import long_unless
 from tests.ringcast.research.ns3_records import RECORDS, TOO_LONG, beside_the_records
 
+IN_CI = (
+    "broadcast, 2 nodes, circle of 46 m, 20/s, 26 bytes",
+    "broadcast, 2 nodes, circle of 10 m, 10/s, 116 bytes",
+    "broadcast, 11 nodes, circle of 5 m, 20/s, 26 bytes",
+    "unicast, 11 nodes, circle of 5 m, 20/s, 26 bytes",
+    "broadcast, 3 nodes, circle of 29 m, 50/s, 26 bytes, noise -92 dBm",
+    "flood, 50 nodes, square of 138 m, 1/s, 26 bytes",
+)
+"""Weak signals, long frames, contention, acknowledgements, hidden terminals and a flood. The others vary these."""
+
 
 def test_the_benchmark_cases_match_the_cases_recorded_from_ns3():
     assert len(RECORDS) == 36
@@ -21,8 +31,7 @@ def test_the_benchmark_cases_match_the_cases_recorded_from_ns3():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "case",
-    # Adjacent cases differ only in distance or load, and every third case still covers each kind of traffic.
-    [long_unless(k % 3 == 1, case) for k, case in enumerate(case for case in CASES if case.nodes <= 50)],
+    [long_unless(case.title in IN_CI, case) for case in CASES if case.nodes <= 50],
     ids=lambda case: case.title,
 )
 def test_delivery_and_delay_agree_with_ns3(case):

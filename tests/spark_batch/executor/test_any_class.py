@@ -30,6 +30,7 @@ def stack():
         yield stack
 
 
+@pytest.mark.long
 @pytest.mark.filterwarnings("ignore::UserWarning")  # some of these protocols are wrong on purpose
 def test_protocols_of_one_or_several_modules_give_their_local_digests_and_outlast_their_folders(
     session, tmp_path, stack
