@@ -21,6 +21,7 @@ from engine.protocols import psvr
 from ringcast.headless import check_pool, check_worker
 from ringcast.headless.check_pool import Pool
 from tests.engine.plugins.support import DELIVER, SOURCE
+from tests.engine.support import long_unless
 from tests.served import RINGCAST
 
 
@@ -67,14 +68,15 @@ def test_a_parallel_check_reports_the_same_first_failure_as_a_sequential_check(h
 
 
 @pytest.mark.slow
-def test_workers_check_a_plugin_whose_file_was_deleted_after_loading(here, tmp_path, monkeypatch):
+@pytest.mark.parametrize("processes", [2, long_unless(False, 3)])
+def test_workers_check_a_plugin_whose_file_was_deleted_after_loading(here, tmp_path, monkeypatch, processes):
     file = tmp_path / "mine.py"
     file.write_text(SOURCE.replace(DELIVER, f"print('delivers'); {DELIVER}"), "utf-8")
     (spec,) = registry.register(file)
     file.unlink()
     monkeypatch.setattr(check_pool, "AHEAD", 2)  # so that the jobs are handed out in several steps
     task = Task((Promise.QUIET,), cases=6)
-    parallel = finished(check(spec.name, task, Pool(2)))
+    parallel = finished(check(spec.name, task, Pool(processes)))
     assert (parallel.outcome, len(here)) == ("passed", 1)
     assert parallel == finished(check(spec.name, task))
 

@@ -13,16 +13,27 @@ DEAR = ("brokers", "psvr2", "rb", "ringps", "shen", "single-tree", "source-trees
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", PROTOCOLS)
-def test_each_protocol_meets_its_delivery_guarantees_with_default_parameters(name):
+@pytest.mark.parametrize(
+    ("name", "drawn"),
+    [long_unless(n == 1, name, n) for name in PROTOCOLS for n in (1, 7) if n == 1 or name != "mpl"],
+)
+def test_each_protocol_meets_its_delivery_guarantees_with_default_parameters(name, drawn):
     # A publication costs MPL several times as many events as flooding, so it gets one case for each promise.
-    check_defaults(name, range(11) if name == "mpl" else [*range(14), Random(name).randrange(24, 1000)])
+    check_defaults(
+        name, range(11) if name == "mpl" else [*range(14), *Random(name).sample(range(24, 1000), drawn)]
+    )
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [long_unless(name not in DEAR, name) for name in PROTOCOLS])
-def test_each_protocol_meets_its_delivery_guarantees_with_random_parameters(name):
-    check_choices(name, range(2 if name == "mpl" else 4))
+@pytest.mark.parametrize(
+    ("name", "cases"),
+    [
+        *((name, 2 if name == "mpl" else 4) for name in PROTOCOLS if name not in DEAR),
+        *(long_unless(False, name, 9) for name in PROTOCOLS if name != "mpl"),
+    ],
+)
+def test_each_protocol_meets_its_delivery_guarantees_with_random_parameters(name, cases):
+    check_choices(name, range(cases))
 
 
 def test_every_publish_subscribe_protocol_declares_its_delivery_guarantees():

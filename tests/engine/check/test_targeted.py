@@ -20,6 +20,14 @@ from engine.layers import dead_ends, duplicates, records, undelivered
 from engine.registry import PROTOCOLS, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import long_unless
+
+
+def known_case(number, among):
+    """Parametrise `numbers` with the case that finds a bug, and in a long test with all of the first `among` cases."""
+    return pytest.mark.parametrize(
+        "numbers", [[number], long_unless(False, range(among))], ids=["known", "all"]
+    )
 
 
 def smallest(name, numbers, promises=(), params=None):
@@ -31,11 +39,12 @@ def smallest(name, numbers, promises=(), params=None):
 
 
 @pytest.mark.slow
-def test_checker_finds_a_psvr_message_storm_caused_by_corrupted_ring_state(mutate, monkeypatch):
+@known_case(58, among=100)
+def test_checker_finds_a_psvr_message_storm_caused_by_corrupted_ring_state(mutate, monkeypatch, numbers):
     mutate(
         "psvr", "return pay_for_copy(st, v, room, 1 + room_between(p, new_ep, st.env.n))", "return True, room"
     )
-    found = Checker("psvr").search([58])
+    found = Checker("psvr").search(numbers)
     assert found.failure.kind is Kind.STORM
     assert any(event.get("layer") == "ring" for event in found.case.events)
     monkeypatch.undo()
@@ -55,13 +64,14 @@ def test_checker_finds_a_flooding_duplicate_filter_that_never_expires(mutate):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["hash", "spine", "rb"])
-def test_checker_finds_a_broker_duplicate_filter_that_never_expires(name, monkeypatch):
+@known_case(11, among=12)
+def test_checker_finds_a_broker_duplicate_filter_that_never_expires(name, monkeypatch, numbers):
     def is_new(st, net, table, v, publication):
         return is_first(table, v, publication)  # noqa: F821
 
     assert duplicates.is_first is records.is_first
     monkeypatch.setattr(duplicates.is_new, "__code__", is_new.__code__)
-    found = Checker(name).search([11])
+    found = Checker(name).search(numbers)
     assert found.failure.kind is Kind.MISSED
     assert any(event.get("field") == "served" for event in found.case.events)
 
@@ -140,9 +150,10 @@ def test_checker_finds_a_subscription_that_is_announced_only_at_its_first_renewa
 
 
 @pytest.mark.slow
-def test_checker_finds_a_bug_that_makes_psvr_miss_a_subscriber_after_another_unsubscribes(mutate):
+@known_case(19, among=20)
+def test_checker_finds_a_bug_that_makes_psvr_miss_a_subscriber_after_another_unsubscribes(mutate, numbers):
     mutate("psvr", "nstmp[k] = sp", "pass")
-    found = Checker("psvr").search([19])
+    found = Checker("psvr").search(numbers)
     assert found.failure.kind is Kind.MISSED
     assert (
         Checker("psvr", times=replace(protocol("psvr").promised, single_leaver=False)).examine(found.case)[0]
@@ -165,9 +176,10 @@ def test_checker_finds_that_too_few_publications_are_stored_during_an_outage(nam
 
 
 @pytest.mark.slow
-def test_checker_finds_that_mft_drops_instead_of_stores_unforwardable_publications(monkeypatch):
+@known_case(22, among=100)
+def test_checker_finds_that_mft_drops_instead_of_stores_unforwardable_publications(monkeypatch, numbers):
     monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
-    assert "must be stored" in Checker("mft").search([22]).failure.text
+    assert "must be stored" in Checker("mft").search(numbers).failure.text
 
 
 # --- what is owed, on the line A-B-C with client c0 at A
