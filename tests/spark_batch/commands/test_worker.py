@@ -17,7 +17,7 @@ import pytest
 from engine.sweeps import Folder, Plan
 from spark_batch.commands import worker as batch
 from spark_batch.driver.job import Job
-from spark_batch.spark.session import Session
+from tests.engine.support import long_unless
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
@@ -88,8 +88,9 @@ def _some_done(job: str) -> Callable[[Line], bool]:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("resumed_by", ["this process", long_unless(False, "a second batch process")])
 def test_the_batch_process_runs_and_cancels_jobs_and_a_killed_job_can_be_resumed(
-    worker: Callable[..., Worker], session: Session, tmp_path: Path
+    worker: Callable[..., Worker], request: pytest.FixtureRequest, tmp_path: Path, resumed_by: str
 ) -> None:
     short = sweep(repetitions=2)
     of = sweep(repetitions=24)
@@ -135,7 +136,15 @@ def test_the_batch_process_runs_and_cancels_jobs_and_a_killed_job_can_be_resumed
     assert not other.done
     gate.hold([])
 
-    Job(session, other, "b").play()
+    if resumed_by == "this process":
+        Job(request.getfixturevalue("session"), other, "b").play()
+    else:
+        second = worker("--master", "local[2]")
+        second.say(do="run", job="b", out=str(other.path))
+        assert second.ended("b")["state"] == "done"
+        assert second.process.stdin is not None
+        second.process.stdin.close()
+        assert second.process.wait(60) == 0
     assert other.done
     assert rows(other) == plain_loop(of)
     now = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
