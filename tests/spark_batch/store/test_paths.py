@@ -10,6 +10,8 @@ import pytest
 
 import ringcast
 from engine.sweeps import Folder
+from spark_batch import data_frame
+from spark_batch.driver import upload
 from spark_batch.driver.job import Job
 from spark_batch.executor import shipping
 from spark_batch.spark import java
@@ -33,6 +35,18 @@ def test_rows_are_read_from_an_output_folder_with_special_characters(session, co
     out = shutil.copytree(complete, tmp_path / name)
     found = ringcast.sweep(SWEEP.plain, spark=session.spark, out=out).collect()
     assert [row.asDict() for row in found] == plain_loop(SWEEP)
+
+
+@pytest.mark.slow
+def test_the_returned_rows_have_a_second_copy_if_spark_is_not_local(session, complete, monkeypatch):
+    """A long test in test_site.py kills an executor of a real cluster."""
+    monkeypatch.setattr(data_frame, "is_local", lambda master: False)
+    monkeypatch.setattr(upload, "BATCH_VALUES", 1)  # a batch for each of the two runs
+    stored = session.spark.sparkContext._jsc.getPersistentRDDs
+    before = set(stored())
+    found = ringcast.sweep(SWEEP.plain, spark=session.spark, out=complete)
+    assert [rdd.getStorageLevel().replication() for k, rdd in stored().items() if k not in before] == [2, 2]
+    assert [row.asDict() for row in found.collect()] == plain_loop(SWEEP)
 
 
 @pytest.mark.slow
