@@ -54,6 +54,18 @@ def test_the_exactly_once_study_finds_no_violation_in_converged_networks(protoco
     assert re.fullmatch(r".* 15 cases, [1-9]\d* receivers expected, zero violations", outcome.lines[0])
 
 
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("name", "protocol"), [("convergence", "psvr"), ("joining", "psvr"), ("upkeep", "flooding")]
+)
+def test_the_command_prints_the_outcome_of_a_study(
+    name: str, protocol: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(upkeep, "SITUATIONS", {"ring": {"topology": {"kind": "ring", "n": 8}, "events": []}})
+    assert main(["study", name, "--cases", "2", "--protocol", protocol, "--threads", "1"]) == 0
+    assert capsys.readouterr().out == "\n".join(study(name, 2, protocol).lines) + "\n"
+
+
 @pytest.fixture
 def as_printed(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make PSVR use the rule as printed in the paper, which delivers duplicates."""
