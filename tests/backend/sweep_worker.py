@@ -158,6 +158,14 @@ def work(job: str, folder: Folder) -> None:
     say(**{"is": "ended"}, job=job, state="done", reason=None)
 
 
+class WithoutPandas:
+    """Hides pandas, which PyArrow would import for its first table. That takes a third of this process's time."""
+
+    def find_spec(self, name: str, *_: Any) -> None:
+        if name == "pandas":
+            raise ModuleNotFoundError(name=name)
+
+
 def main() -> int:
     """Imitate the start-up that the flags select, and then run each ordered sweep in its own thread."""
     if "--broken" in sys.argv:
@@ -184,4 +192,5 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    sys.meta_path.insert(0, WithoutPandas())
     sys.exit(main())

@@ -13,6 +13,7 @@ from backend.lessons.exercise_file import ExerciseFile, read_lesson, without_sol
 from engine.core.errors import ScenarioError
 from ringcast.cli import main
 from tests.backend.lessons.test_exercises import DECLARED
+from tests.engine.support import long_unless
 
 TEXT = (DECLARED / "01-write-flooding.md").read_text("utf-8")
 START, SOLUTION = (code.text for code in ExerciseFile("x.md", TEXT).code.values())
@@ -82,6 +83,7 @@ def test_removing_the_solution_leaves_the_rest_of_an_exercise_unchanged(path):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("own_registry")
 @pytest.mark.parametrize(
     ("old", "new", "status", "words"),
     [
@@ -93,12 +95,13 @@ def test_removing_the_solution_leaves_the_rest_of_an_exercise_unchanged(path):
     ids=["right", "budget", "start", "syntax"],
 )
 def test_the_lesson_command_requires_failing_starting_code_and_a_passing_solution(
-    tmp_path, old, new, status, words
+    tmp_path, monkeypatch, capfd, old, new, status, words
 ):
     (tmp_path / "mine.md").write_text(TEXT.replace(old, new).replace("Cases: 48", "Cases: 6"), "utf-8")
-    done = ringcast(tmp_path, "lesson", "mine.md")
-    assert done.returncode == status, done.stderr
-    assert words in done.stdout + done.stderr
+    monkeypatch.chdir(tmp_path)
+    returned, printed = main(["lesson", "mine.md"]), "".join(capfd.readouterr())
+    assert returned == status, printed
+    assert words in printed
 
 
 @pytest.mark.slow
@@ -221,8 +224,8 @@ def test_the_lesson_command_stops_an_endless_loop_in_a_solution_and_names_its_li
 @pytest.mark.parametrize(
     ("setting", "words"),
     [
-        ('"loss": 0.5', "radio loses messages, but"),
-        ('"order": "random", "worst_delay_s": 3', "radio reorders messages, but"),
+        long_unless(False, '"loss": 0.5', "radio loses messages, but"),
+        long_unless(False, '"order": "random", "worst_delay_s": 3', "radio reorders messages, but"),
         ('"loss": 0.5, "order": "stale", "worst_delay_s": 3', "radio loses and reorders messages, but"),
     ],
 )
