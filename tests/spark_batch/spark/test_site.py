@@ -19,6 +19,7 @@ from spark_batch.commands.cluster import HOST, SECRET_FILE, WORKER, Cluster
 from spark_batch.spark.java import java_home, java_options, spark_home
 from spark_batch.spark.worker_check import PACKAGES
 from tests.backend.support import wait_for
+from tests.engine.support import long_unless
 from tests.spark_batch import joins, study
 from tests.spark_batch.commands.test_worker import Worker
 from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
@@ -26,6 +27,7 @@ from tests.spark_batch.support import command, folder, plain_loop, ringcast, row
 pytestmark = pytest.mark.slow
 
 SWEEP = sweep(repetitions=1, method="interpreted", metrics=["delivery_ratio"])
+WITH_ALL_METRICS = sweep(repetitions=1, method="interpreted")
 WAITING = "waiting in the cluster's queue"
 ENV = {name: value for name, value in os.environ.items() if not name.startswith(("PYSPARK", "PYTHONSAFE"))}
 
@@ -121,11 +123,22 @@ def test_a_waiting_sweep_fails_if_the_spark_master_stops(tmp_path):
     assert process.returncode == 2
 
 
-def test_the_options_and_the_properties_file_of_spark_submit_override_our_defaults(site, tmp_path):
-    """The file takes the place of spark-defaults.conf. With a folder of settings, Java would ignore its class archive."""
+@pytest.mark.parametrize(
+    ("file", "of"),
+    [("site.conf", SWEEP), long_unless(False, "spark/conf/spark-defaults.conf", WITH_ALL_METRICS)],
+    ids=["properties-file", "spark-defaults"],
+)
+def test_the_options_and_the_properties_file_of_spark_submit_override_our_defaults(site, tmp_path, file, of):
+    """With a folder of settings, Java ignores its class archive and starts slowly."""
     site.add_worker()
-    properties, events = tmp_path / "site.conf", tmp_path / "events"
+    properties, events = tmp_path / file, tmp_path / "events"
     events.mkdir()
+    home, options = spark_home(), ["--properties-file", properties]
+    if properties.name == "spark-defaults.conf":
+        home, options = tmp_path / "spark", []
+        properties.parent.mkdir(parents=True)
+        for name in ("bin", "jars", "python"):
+            (home / name).symlink_to(spark_home() / name)
     defaults = {
         "spark.eventLog.enabled": "true",
         "spark.eventLog.dir": events.as_uri(),
@@ -139,19 +152,19 @@ def test_the_options_and_the_properties_file_of_spark_submit_override_our_defaul
     python = tmp_path / "python of the site"
     python.write_text(f'#!/bin/sh\ntouch "$0 was used"\nexec "{least}" "$@"\n')
     python.chmod(0o755)
-    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
-    words = [spark_home() / "bin/spark-submit", "--master", site.master, "--properties-file", properties]
+    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
+    words = [home / "bin/spark-submit", "--master", site.master, *options]
     words += ["--driver-java-options", java_options()]
     words += ["--conf", "spark.sql.shuffle.partitions=5", "--conf", f"spark.pyspark.python={python}"]
     words += ["--conf", f"spark.pyspark.driver.python={sys.executable}", "--total-executor-cores", "1"]
     words += [ringcast("cluster", "script").stdout.strip(), "sweep.json", "--out", "out"]
-    env = ENV | {"SPARK_HOME": str(spark_home()), "JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST}
+    env = ENV | {"SPARK_HOME": str(home), "JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST}
     env |= {"RINGCAST_MASTER": "local[1]"}
     done = subprocess.run(
         words, cwd=tmp_path, env=env, capture_output=True, text=True, check=False, timeout=900
     )
     assert done.returncode == 0, done.stdout + done.stderr
-    assert rows(Folder(tmp_path / "out")) == plain_loop(SWEEP)
+    assert rows(Folder(tmp_path / "out")) == plain_loop(of)
     assert Path(f"{python} was used").exists()
     (log,) = events.glob("app-*")
     used = next(
@@ -209,12 +222,12 @@ json.dump([[row.asDict() for row in rows.collect()], totals], sys.stdout)
 @pytest.mark.long
 def test_the_returned_data_frame_survives_the_loss_of_an_executor(site, tmp_path):
     site.add_worker()
-    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    (tmp_path / "sweep.json").write_text(json.dumps(WITH_ALL_METRICS.plain))  # its rows fill several batches
     shutil.copy(study.__file__, tmp_path)  # it also tries the tables of deliveries and nodes on this cluster
     words = [sys.executable, "-c", LOSES_AN_EXECUTOR, site.master]
     done = subprocess.run(words, cwd=tmp_path, env=ENV, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-3000:]
-    assert json.loads(done.stdout) == [plain_loop(SWEEP), study.TOTALS]
+    assert json.loads(done.stdout) == [plain_loop(WITH_ALL_METRICS), study.TOTALS]
 
 
 JOINS = """
