@@ -14,7 +14,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import cases
-from tests.engine.support import play
+from tests.engine.support import long_unless, play
 
 FIELD = {"width_m": 150, "height_m": 150}
 SMALL = {
@@ -33,9 +33,12 @@ def few_are_many(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def few_slots(few_are_many: None, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Make the neighbour tables so small that the nodes of `SMALL` soon fill them."""
+def network(size: str, few_are_many: None, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
+    """The changes to `document` for the test's `size`. The small network gets small tables, so that it fills them too."""
+    if size == "large":
+        return {}
     monkeypatch.setattr(neighbour_slots, "FEWEST_SLOTS", 8)
+    return {"topology": SMALL}
 
 
 def has_full_table(run: Run) -> bool:
@@ -96,13 +99,18 @@ def test_small_neighbour_tables_give_the_same_deliveries_as_complete_tables_in_a
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("protocol", "radio"),
-    [("mft", {"kind": "ideal"}), ("psvr", {"kind": "log-distance", "tx_dbm": -12})],
+    ("size", "protocol", "radio"),
+    [
+        ("small", "mft", {"kind": "ideal"}),
+        ("small", "psvr", {"kind": "log-distance", "tx_dbm": -12}),
+        long_unless(False, "large", "mft", {"kind": "ideal"}),
+        long_unless(False, "large", "flooding", {"kind": "log-distance", "tx_dbm": -12}),
+    ],
 )
 def test_both_engines_give_the_same_report_when_mobile_nodes_reuse_neighbour_table_slots(
-    few_slots: None, protocol: str, radio: dict[str, Any]
+    network: dict[str, Any], protocol: str, radio: dict[str, Any]
 ) -> None:
-    given = document(topology=SMALL, protocol={"name": protocol}, radio=radio)
+    given = document(**network, protocol={"name": protocol}, radio=radio)
     runs = [play(given, engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])
     assert has_full_table(runs[0])
@@ -121,8 +129,9 @@ def test_both_engines_agree_on_random_scenarios_with_few_neighbour_slots(
 
 
 @pytest.mark.slow
-def test_a_large_mobile_run_resumes_from_a_snapshot_with_the_same_digest(few_slots: None) -> None:
-    given = document(topology=SMALL, protocol={"name": "psvr"})
+@pytest.mark.parametrize("size", ["small", long_unless(False, "large")])
+def test_a_large_mobile_run_resumes_from_a_snapshot_with_the_same_digest(network: dict[str, Any]) -> None:
+    given = document(**network, protocol={"name": "psvr"})
     straight = play(given)
     assert has_full_table(straight)
     for t in (6.5, 13.03):
