@@ -9,11 +9,16 @@ from pathlib import Path
 
 import pytest
 
+from backend import examples
 from engine import ENGINE_VERSION
+from engine.run.batch import run_batch
+from engine.sweeps import Folder, Plan, load_sweep
 from ringcast.cli import main
 from ringcast.research.figures import (
     FIGURES,
+    parallel,
     psvr_7,
+    psvr_8,
     psvr_9,
     psvr_10,
     psvr_channels,
@@ -23,8 +28,10 @@ from ringcast.research.figures import (
     ringps_radio,
     routes,
     systems,
+    systems_runs,
 )
 from ringcast.research.figures.result import Cell, Verdict, cell
+from spark_batch.executor.chunks import play_runs, to_parquet
 from tests.engine.support import long_unless
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
@@ -104,6 +111,62 @@ def test_a_paper_figure_writes_identical_csv_svg_and_verdict_files_when_made_twi
     assert deviating == dict.fromkeys(TOO_FEW_NETWORKS.get(figure, []), "undetermined")
     for name in names:
         assert (first / name).read_bytes() == (tmp_path / name).read_bytes()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("figure", "metric", "low", "high"),
+    [
+        ("psvr-8", "ratio", 0.9, 1),
+        ("psvr-10", "saved_percent", 5, 100),
+        ("psvr-joining", "unfinished", 0, 0),
+        ("psvr-channels", "factor", 1.6, 2.4),  # the number of channels, within the figure's tolerance
+    ],
+)
+def test_a_dear_figure_at_its_smallest_size_has_a_plausible_maximum_and_judges_its_published_claims(
+    figure: str, metric: str, low: float, high: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(psvr_8.PLANS, "quick", psvr_8.Plan((20.0,), 1, 60.0, 100.0))
+    monkeypatch.setattr(psvr_8, "NODES", 5)
+    monkeypatch.setattr(
+        parallel, "run_batch", lambda *runs, **x: run_batch(*runs, **x | {"engine": "interpreted"})
+    )
+    monkeypatch.setattr(psvr_10, "DEGREES", (12, 30))
+    monkeypatch.setitem(psvr_10.NETWORKS, "quick", 20)
+    monkeypatch.setitem(psvr_joining.SIZES, "quick", (6, 12))
+    monkeypatch.setitem(psvr_joining.RUNS, "quick", 2)
+    monkeypatch.setitem(psvr_channels.NETWORKS, "quick", 2)
+    monkeypatch.setattr(psvr_channels, "CHANNELS", (1, 2))
+    monkeypatch.setattr(psvr_channels, "NODES", 10)
+    assert main(["figure", figure, "--out", str(tmp_path)]) == 0
+    rows = csv.DictReader((tmp_path / f"{figure}.csv").read_text("utf-8").splitlines())
+    means = [float(row["mean"]) for row in rows if row["metric"] == metric]
+    assert low <= max(means) <= high
+    assert ENGINE_VERSION in (tmp_path / f"{figure}.svg").read_text("utf-8")
+    found, published = (
+        json.loads((x / f"{figure}.verdict.json").read_bytes()) for x in (tmp_path, PUBLISHED)
+    )
+    assert [v["claim"] for v in found] == [v["claim"] for v in published]
+
+
+@pytest.mark.slow
+def test_the_study_systems_makes_the_same_figure_from_the_folder_of_a_sweep(
+    made: Callable[[str], Path], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    expected, document = made("systems"), examples.document(systems.FIRST)
+    (axis,) = document["axes"]
+    chosen = [k for k, label in enumerate(axis["labels"]) if label in systems.SYSTEMS.values()]
+    axis = axis | {key: [axis[key][k] for k in chosen] for key in ("values", "labels")}
+    sweep = load_sweep(document | {"axes": [axis], "repetitions": systems.QUICK_SEEDS, "method": "compiled"})
+    monkeypatch.setattr(systems_runs, "sweep", lambda file: sweep)
+    monkeypatch.setattr(systems, "SETTINGS", {systems.FIRST: systems.SETTINGS[systems.FIRST]})
+    (folder := Folder(tmp_path / "results" / systems.FIRST)).claim(sweep)
+    folder.write_plan(Plan.of(sweep.runs, sweep.runs, sweep.runs, 1))
+    folder.write_chunk(0, to_parquet(play_runs(sweep, 0, sweep.runs), folder.origin))
+    folder.write("_done", b"")
+    assert main(["study", "systems", str(tmp_path / "results"), "--out", str(tmp_path / "out")]) == 0
+    for name in ("systems.csv", "systems.svg", "systems.verdict.json"):
+        assert (tmp_path / "out" / name).read_bytes() == (expected / name).read_bytes()
 
 
 @pytest.mark.slow
