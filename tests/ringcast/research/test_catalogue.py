@@ -4,6 +4,7 @@ import csv
 import json
 import re
 import subprocess
+from itertools import islice
 
 import pytest
 
@@ -14,8 +15,11 @@ from engine import ENGINE_VERSION
 from ringcast.cli import main
 from ringcast.research import (
     battery_comparison,
+    equal_terms,
     failure_map,
     link_selection,
+    lora_comparison,
+    meshtasticator,
     paper_sweeps,
     wake_interval,
     winner_maps,
@@ -23,6 +27,7 @@ from ringcast.research import (
 from ringcast.research.catalogue import STUDIES, usage
 from ringcast.research.figures import FIGURES
 from ringcast.research.figures.result import cell
+from tests.engine.support import long_unless
 from tests.ringcast.research.test_measured_links import content
 
 PUBLISHED = ROOT / "docs" / "figures"
@@ -79,14 +84,59 @@ def test_a_study_writes_the_results_of_all_its_steps_to_a_file_with_its_name(
     assert (file.name, len({row["series"] for row in rows})) == (f"{name}.csv", steps)
 
 
+def published(name):
+    """Return a study's published file, as this version of the engine would write it."""
+    data = (PUBLISHED / f"{name}.csv").read_bytes()
+    return re.sub(rb"(?m),\d+\.\d+\.\d+$", f",{ENGINE_VERSION}".encode(), data)
+
+
+def assert_published_rows(name, folder, count):
+    """Assert that the study has written the head and this many rows of its published file."""
+    lines = (folder / f"{name}.csv").read_bytes().splitlines()
+    assert lines == [line for line in published(name).splitlines() if line in lines]
+    assert len(lines) == 1 + count
+
+
+def first_of(variants):
+    return dict(islice(variants.items(), 1))
+
+
+def rows_of(markdown):
+    """Return the cells of each row of the Markdown tables in a text."""
+    return [re.split(r" *\| *", line)[1:-1] for line in re.findall(r"(?m)^\| [^-:].*", markdown)]
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["systems-equal-terms", "systems-lora", "sweep-psvr-fig7"])
 def test_a_study_writes_its_published_file_apart_from_the_engine_version(name, tmp_path):
     assert main(["study", name, "--out", str(tmp_path)]) == 0
-    published = re.sub(
-        rb"(?m),\d+\.\d+\.\d+$", f",{ENGINE_VERSION}".encode(), (PUBLISHED / f"{name}.csv").read_bytes()
-    )
-    assert (tmp_path / f"{name}.csv").read_bytes() == published
+    assert (tmp_path / f"{name}.csv").read_bytes() == published(name)
+
+
+@pytest.mark.slow
+def test_the_first_variant_on_equal_terms_gives_its_published_row(tmp_path, monkeypatch):
+    monkeypatch.setattr(equal_terms, "SETTINGS", equal_terms.SETTINGS[:1])
+    monkeypatch.setattr(equal_terms, "VARIANTS", first_of(equal_terms.VARIANTS))
+    assert main(["study", "systems-equal-terms", "--out", str(tmp_path)]) == 0
+    assert_published_rows("systems-equal-terms", tmp_path, 1)
+
+
+@pytest.mark.slow
+def test_managed_flooding_on_lora_gives_its_published_rows(tmp_path, monkeypatch):
+    fewest = lora_comparison.router_counts()[:1]
+    monkeypatch.setattr(lora_comparison, "router_counts", lambda: fewest)
+    monkeypatch.setattr(lora_comparison, "VARIANTS", first_of(lora_comparison.VARIANTS))
+    assert main(["study", "systems-lora", "--out", str(tmp_path)]) == 0
+    assert_published_rows("systems-lora", tmp_path, 3 + 2)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [1, long_unless(False, 4)])
+def test_the_comparison_with_meshtasticator_prints_the_rows_of_the_manual(count, monkeypatch, capsys):
+    monkeypatch.setattr(meshtasticator, "CASES", meshtasticator.CASES[:count])
+    assert main(["study", "meshtasticator"]) == 0
+    manual = rows_of((ROOT / "docs" / "trust.md").read_text("utf-8"))
+    assert [row in manual for row in rows_of(capsys.readouterr().out)[1:]] == [True] * count
 
 
 def test_the_printed_sweep_of_the_failure_map_fails_each_of_the_210_nodes(capsys):
@@ -95,14 +145,21 @@ def test_the_printed_sweep_of_the_failure_map_fails_each_of_the_210_nodes(capsys
 
 
 @pytest.mark.slow
-def test_a_table_of_link_selection_has_a_row_for_each_case(monkeypatch, capsys):
-    cases, variants = link_selection.SMALL_TABLES["restarts"]
-    name = "Weak links, the subscriber reboots"
-    monkeypatch.setitem(link_selection.SMALL_TABLES, "restarts", ({name: cases[name]}, variants))
+@pytest.mark.parametrize(
+    ("table", "name", "columns"),
+    [
+        ("restarts", "Weak links, the subscriber reboots", ["selection off", "default"]),
+        long_unless(False, "mobility", "`log-distance`, 10 mobile", ["default", "thresholds set by hand"]),
+    ],
+    ids=["restarts", "mobility"],
+)
+def test_a_table_of_link_selection_has_a_row_for_each_case(table, name, columns, monkeypatch, capsys):
+    cases, variants = link_selection.SMALL_TABLES[table]
+    monkeypatch.setitem(link_selection.SMALL_TABLES, table, ({name: cases[name]}, variants))
     monkeypatch.setattr(link_selection, "FEW_SEEDS", range(301, 303))
-    assert main(["study", "link-selection-restarts"]) == 0
-    head, _, row = (re.split(r" *\| *", x)[1:-1] for x in capsys.readouterr().out.splitlines())
-    assert (head, row[0]) == (["links", "selection off", "default"], name)
+    assert main(["study", f"link-selection-{table}"]) == 0
+    head, row = rows_of(capsys.readouterr().out)
+    assert (head, row[0]) == (["links", *columns], name)
     without_selection, with_selection = (float(x.split()[0]) for x in row[1:])
     assert 100 >= without_selection > with_selection > 0
 
@@ -114,6 +171,32 @@ def test_a_trace_adds_a_row_for_each_of_two_channels_to_the_table_of_link_select
     monkeypatch.setattr(link_selection, "delivered", lambda networks, variant: f"{len(networks)} networks")
     assert main(["study", "link-selection", str(trace)]) == 0
     assert re.findall(r"Grenoble, channel (\d+) +\| 3 networks", capsys.readouterr().out) == ["26", "11"]
+
+
+@pytest.mark.long
+def test_a_trace_without_losses_gives_the_protocols_the_results_of_lossless_links(tmp_path, capsys):
+    nodes = "abcdefghijkl"  # enough for four publishers and eight subscribers
+    (trace := tmp_path / "all.k7").write_bytes(
+        content([{a + b: 1 for a in nodes for b in nodes if a != b}] * 2).data
+    )
+    assert main(["study", "measured-protocols", str(trace), "--protocol", "flooding"]) == 0
+    rows = rows_of(capsys.readouterr().out)
+    assert rows[::2] == [["protocol", "no loss", "generated", "channel 26", "channel 11"]] * 2
+    for name, lossless, _, *measured in rows[1::2]:
+        assert (name, measured) == ("Flooding", [lossless] * 2)
+        assert float(lossless.split()[0]) > 99  # a few frames collide
+
+
+@pytest.mark.long
+def test_a_cell_of_the_winner_maps_gets_its_published_verdict_from_a_sweep_on_spark(tmp_path, monkeypatch):
+    document = winner_maps.document(winner_maps.SHORTCUTS, winner_maps.IDEAL)
+    *axes, protocols = document["axes"]
+    one_cell = document | {"axes": [*(x | {"values": x["values"][:1]} for x in axes), protocols]}
+    monkeypatch.setattr(winner_maps, "document", lambda name, radio: one_cell)
+    monkeypatch.setattr(winner_maps, "MAPS", [winner_maps.SHORTCUTS])
+    monkeypatch.setattr(winner_maps, "RADIOS", [winner_maps.IDEAL])
+    assert main(["study", "winner-maps", "--out", str(tmp_path), "--master", "local[1]"]) == 0
+    assert_published_rows("winner-maps", tmp_path, 4)  # a row for each protocol
 
 
 def test_the_winner_maps_continue_an_earlier_sweep_and_end_with_the_code_of_a_failed_sweep(

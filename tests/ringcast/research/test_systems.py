@@ -348,11 +348,3 @@ def test_the_manual_quotes_the_published_results_on_lora():
     standings = standings_by_delivery({variant: ON_LORA[*variant, "delivered"] for variant in lora.VARIANTS})
     ranked = [variant for variant, standing in standings.items() if not standing["is_starred"]]
     assert min(ranked, key=lambda variant: ON_LORA[*variant, "air_time_s"]) == ("mpl", "tuned")
-
-
-@pytest.mark.slow
-def test_the_example_sweep_reproduces_the_published_results_of_managed_flooding_on_lora():
-    runs = lora.measured(points=1)
-    for metric in lora.METRICS:
-        found = fmean(runs.values(Point(lora.FILE, *MANAGED), metric))
-        assert found == pytest.approx(ON_LORA[*MANAGED, metric], rel=1e-5)
