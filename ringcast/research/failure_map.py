@@ -15,7 +15,6 @@ from collections.abc import Iterable, Iterator
 from statistics import fmean, median
 from typing import Any, NamedTuple
 
-from backend.settings import ROOT
 from engine.run.measure.books import books_of
 from engine.run.records.deliveries import Publication, tally
 from engine.run.run import Run
@@ -56,7 +55,6 @@ VARIANTS: dict[str, dict[str, Any]] = {
     "Single tree, same tree": {"name": "single-tree", "params": TUNED["single-tree"]},
     **ON_EQUAL_TERMS,
 }
-DATA = ROOT / "docs" / "figures" / "failure-counts.csv"
 
 
 def document() -> dict[str, Any]:

@@ -68,7 +68,7 @@ def test_the_study_of_the_causes_divides_the_same_deliveries_by_renumbering_and_
 
 
 def stored_counts():
-    rows = csv.DictReader(failures.DATA.read_text("utf-8").splitlines())
+    rows = csv.DictReader((ROOT / "docs/figures/failure-counts.csv").read_text("utf-8").splitlines())
     return {row["series"]: int(row["mean"]) for row in rows if row["metric"] == "notable_failures"}
 
 
