@@ -2,7 +2,7 @@
 
 import ast
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -147,15 +147,18 @@ def test_the_starting_code_fails_in_the_example_scenario_of_its_exercise(name):
     assert checker.examine(task.example)[0] is not None
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_the_starting_code_of_the_lease_exercise_passes_if_no_faults_are_injected():
     assert judged(LEASES, code(LEASES, "start"), promises=(Promise.QUIET,), example=None).outcome == "passed"
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [long_unless(name in (RULE, LEASES), name) for name in NAMES])
+@pytest.mark.parametrize("name", [long_unless(name == RULE, name) for name in NAMES])
 def test_the_reference_solution_of_each_exercise_passes(name):
-    """The flooding exercises have classes as their solutions, which test_exercise_classes.py grades."""
+    """The flooding exercises have classes as their solutions, which test_exercise_classes.py grades.
+
+    test_exercise_leases.py grades the solution of the lease exercise with a longer lease, on one random case.
+    """
     report, task = graded_in_full(name, code(name, "solution")), lessons.exercise(name).task
     assert report.outcome == "passed", report.sentence
     assert {goal.state for goal in report.goals} == {"passed"}
@@ -241,8 +244,8 @@ OTHER_SOLUTIONS = {
         "st.routes.behind[v][m.channel][j] > 0", "0 <= net.now() - st.routes.behind[v][m.channel][j] < 6",
     ),
 }  # fmt: skip
-SAMPLE_OF_SOLUTIONS = ("a draft before the answer", "no hellos")
-"""A right answer goes through every case of the check, so CI grades only these in full."""
+SAMPLE_OF_SOLUTIONS = ("a draft before the answer",)
+"""A right answer goes through every case of the check, so CI grades only this one in full."""
 
 
 @pytest.mark.slow
@@ -256,7 +259,7 @@ def test_an_alternative_correct_answer_passes(title):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", ["a wait before passing on", "leases on a stopwatch"])
+@pytest.mark.parametrize("title", ["a wait before passing on", long_unless(False, "leases on a stopwatch")])
 def test_a_correct_answer_with_different_timers_or_state_passes_five_random_test_cases(title):
     answer = OTHER_SOLUTIONS[title]
     report = judged(answer[0], code(*answer), cases=5)
@@ -464,9 +467,12 @@ SIMILAR = {
     "never forgets, and has another name for the number", "never forgets, and hides its routes from corruption",
     "calls its table a publication", "clears its routes once, when the scenario needs it",
     "cancels routes with a message", "calls its publications something else, and sends them into every branch",
-    "one message for each neighbour",
+    "one message for each neighbour", "a lower hop limit", "only the position reached sends",
+    "corrects only the positions", "passes on to one neighbour", "passes on to higher slots",
+    "stops at the first subscriber", "mistakes the sender for its slot", "clears all routes in each period",
+    "a lease of one period", "remembers the highest number", "remembers sixteen numbers", "remembers one number",
 }  # fmt: skip
-"""These wrong answers take long to grade, and another answer fails for the same reason."""
+"""For each of these wrong answers, another answer fails for the same reason."""
 
 
 @pytest.mark.slow
@@ -506,8 +512,8 @@ def test_declarative_exercise_code_imports_only_public_names_from_ringcast_decla
 @pytest.mark.parametrize(
     "answer",
     [
-        (RULE, "solution", "passed = max(1,", "passed = max(2,"),
-        (LEASES, "solution", "behind[v][c][k] > 0", "behind[v][c][k] > 1"),
+        long_unless(False, (RULE, "solution", "passed = max(1,", "passed = max(2,")),
+        long_unless(False, (LEASES, "solution", "behind[v][c][k] > 0", "behind[v][c][k] > 1")),
         (FLOOD, "solution", "k != j", "k != j and v < 12"),
     ],
     ids=["counts too many hops", "skips a renewal", "works only in small networks"],
@@ -520,7 +526,7 @@ def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
     assert next(filter(None, (checker.examine(case)[0] for case in cases))).kind == "missed"
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_an_answer_to_the_ring_exercise_that_only_discards_duplicates_exceeds_the_message_budget():
     _, *answer = WRONG["drops duplicates when they arrive"]
     assert OVER in judged(RULE, code(*answer), cases=1, limits=Limits()).sentence
@@ -534,8 +540,11 @@ def test_the_grader_shrinks_a_failure_on_a_long_route():
 
 
 @pytest.mark.slow
-def test_an_answer_whose_routes_never_expire_fails_the_lease_exercise():
-    report = graded(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS))
+@pytest.mark.parametrize(
+    "grade", [graded, long_unless(False, partial(judged, cases=1))], ids=["usual", "one case"]
+)
+def test_an_answer_whose_routes_never_expire_fails_the_lease_exercise(grade):
+    report = grade(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS))
     assert (report.outcome, report.sentence[:26]) == ("failed", "The routes are not leases.")
 
 

@@ -26,6 +26,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast.cli import main
+from tests.engine.support import long_unless
 
 RINGCAST = [sys.executable, "-m", "ringcast"]
 PIPES = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "encoding": "utf-8"}
@@ -291,7 +292,9 @@ def test_a_testbed_recovers_from_injected_faults_and_leaves_no_process_running()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", ["flooding", "brokers", "mft", "token-ring"])
+@pytest.mark.parametrize(
+    "protocol", [long_unless(False, "flooding"), long_unless(False, "brokers"), "mft", "token-ring"]
+)
 def test_each_kind_of_protocol_works_in_a_testbed(protocol):
     with testbed.real_run(load_scenario(scenario(protocol))) as run:
         until(run, lambda: is_correct(run))
@@ -350,9 +353,14 @@ sys.exit(main())
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "stop", [signal.SIGTERM, pytest.param(signal.SIGHUP, marks=pytest.mark.long), signal.SIGKILL]
+    ("stop", "is_impatient"),
+    [
+        (signal.SIGTERM, True),
+        (signal.SIGKILL, True),
+        *(pytest.param(stop, False, marks=pytest.mark.long) for stop in (signal.SIGTERM, signal.SIGHUP)),
+    ],
 )
-def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, tmp_path):
+def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, is_impatient, tmp_path):
     # The rule hangs only in a node's process, and never releases the interpreter's lock.
     hang = """
     import itertools, sys
@@ -362,17 +370,8 @@ def test_no_process_survives_a_testbed_that_is_stopped_while_a_rule_hangs(stop, 
 """
     (tmp_path / "mine.py").write_text(template("mine").text.replace("node v publishes\n", hang))
     events = [{"t": 0.1, "do": "publish", "node": "0", "channel": "news"}]
-    command = [
-        sys.executable,
-        "-c",
-        IMPATIENT,
-        "testbed",
-        "-",
-        "--until",
-        "100",
-        "--plugin",
-        tmp_path / "mine.py",
-    ]
+    program = [sys.executable, "-c", IMPATIENT] if is_impatient else RINGCAST
+    command = [*program, "testbed", "-", "--until", "100", "--plugin", tmp_path / "mine.py"]
     previous = signal.signal(signal.SIGHUP, signal.SIG_DFL)  # the testbed would inherit the setting of nohup
     with subprocess.Popen(command, **PIPES) as process:
         signal.signal(signal.SIGHUP, previous)
