@@ -17,6 +17,7 @@ from engine.networks.formats.tables.table import Table
 from engine.scenario.read_file import open_file
 from tests.engine.networks.formats import random_tables
 from tests.engine.networks.formats.random_tables import KINDS, WITH_RIVALS, as_text, as_workbook, truth_of
+from tests.engine.support import long_unless
 
 
 def opened(data, name="x.csv", **options):
@@ -77,21 +78,23 @@ def is_read(data, name, truth):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("tables", [30, long_unless(False, 100)])
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_random_table_is_read_correctly_or_reported_as_ambiguous(kind):
+def test_a_random_table_is_read_correctly_or_reported_as_ambiguous(kind, tables):
     read = 0
-    for seed in range(100):
+    for seed in range(tables):
         r = Random(f"{kind.__name__} {seed}")
         rows, truth = kind(r)
         read += is_read(as_text(r, rows), r.choice(["x.csv", "x.txt"]), truth)
     if kind.__name__.startswith(("named", "bare")):
-        assert read >= 90
+        assert read >= 0.9 * tables
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seeds", [range(10), long_unless(False, range(10, 40))], ids=["few", "many"])
 @pytest.mark.parametrize("kind", WITH_RIVALS)
-def test_a_column_that_changes_the_network_is_used_or_offered_but_never_ignored(kind):
-    for seed in range(40):
+def test_a_column_that_changes_the_network_is_used_or_offered_but_never_ignored(kind, seeds):
+    for seed in seeds:
         r = Random(f"{kind.__name__} {seed}")
         rows, truth = kind(r)
         separator = r.choice(",;\t")

@@ -14,9 +14,12 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.deliveries_under_faults import END_S, PUBLISHING, document, moments
+from tests.engine.support import long_unless
 from tests.store_and_forward import STORE_AND_FORWARD
 
 SEEDS = range(int(os.environ.get("DELIVERY_SEEDS", "4")))
+USUAL = ("psvr", "flooding", "hash", "mft", "aodv", "managed-flooding")
+PUBLISHERS = [long_unless(name in USUAL, name) for name in PUBLISHING]
 
 
 def five_seconds(run, p):
@@ -54,7 +57,7 @@ def contradictions(protocol, seed, rule):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PUBLISHING)
+@pytest.mark.parametrize("protocol", PUBLISHERS)
 def test_no_intermediate_delivery_state_contradicts_the_final_report(protocol):
     for seed in SEEDS:
         assert list(contradictions(protocol, seed, states)) == []
@@ -63,7 +66,7 @@ def test_no_intermediate_delivery_state_contradicts_the_final_report(protocol):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", PUBLISHING)
+@pytest.mark.parametrize("protocol", PUBLISHERS)
 def test_delivery_states_become_final_by_the_end_of_the_run(protocol):
     """After a minute, only the deliveries that a broker stores are not final."""
     for seed in SEEDS:
@@ -89,14 +92,14 @@ def is_final_after_slow_search(protocol, seed, entry):
 
 @pytest.mark.slow
 def test_the_random_scenarios_cover_every_delivery_state():
-    said = (entry[2][states] for name in PUBLISHING for seed in SEEDS for entry in played(name, seed))
+    said = (entry[2][states] for name in USUAL for seed in SEEDS for entry in played(name, seed))
     seen = Counter(state for found in said for state in found.values())
     assert all(seen[state] >= 20 for state in DeliveryState), seen
 
 
 @pytest.mark.slow
 def test_the_random_scenarios_expose_a_faulty_rule_that_declares_deliveries_missed_after_a_timeout():
-    caught = {name for name in PUBLISHING for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
+    caught = {name for name in USUAL for seed in SEEDS if any(contradictions(name, seed, five_seconds))}
     assert {"aodv", "mft"} < caught
 
 

@@ -136,10 +136,10 @@ def problems(network, radio, protocol):
 
 
 def combinations():
-    """Yield all cases. The protocols take turns in the slow cases, so that these have every pair of two choices."""
+    """Yield all cases. In the slow cases, each protocol meets every network and every radio."""
     for (i, network), (j, radio), (k, protocol) in product(*map(enumerate, (NETWORKS, RADIOS, PROTOCOLS))):
         case = network, radio, protocol
-        is_slow = (i + j) % len(PROTOCOLS) == k or refusal(*case)  # a refusal needs no run
+        is_slow = (i + 3 * k) % len(RADIOS) == j or refusal(*case)  # a refusal needs no run
         mark = pytest.mark.slow if is_slow else pytest.mark.long
         yield pytest.param(*case, marks=() if case in SAMPLE else mark)
 
