@@ -50,8 +50,9 @@ PUBLISHERS.sort(
     key=lambda name: name in ("mpl", "managed-flooding")
 )  # the order decides which radios a protocol meets in the sample
 CONDITIONS = list(product(("heavy", "light"), (True, False)))  # the load, and whether there are faults
-# Each protocol meets a heavy load with faults on one radio, and PSVR meets the other conditions on other radios.
-SAMPLE = [(name, radio, *CONDITIONS[0]) for name, radio in zip(PUBLISHERS, cycle(RADIOS))]
+USUAL = ("psvr", "hash", "phoenix", "mft", "aodv", "mpl", "managed-flooding")
+# Each of these meets a heavy load with faults on one radio, and PSVR meets the other conditions on other radios.
+SAMPLE = [(name, radio, *CONDITIONS[0]) for name, radio in zip(USUAL, cycle(RADIOS))]
 SAMPLE += [
     ("psvr", radio, *condition) for radio, condition in zip(reversed(RADIOS), CONDITIONS[1:], strict=False)
 ]

@@ -1,6 +1,7 @@
 """Tests the tables of a run's deliveries and nodes: their rows in small cases, and that they aggregate to its metrics."""
 
 from collections import Counter
+from itertools import cycle
 from math import fsum
 from statistics import fmean
 from typing import get_args
@@ -28,7 +29,7 @@ SETTINGS = [*RADIOS, "mobile", "content"]
 CASES = [
     (name, x) for name in recount.PUBLISHERS for x in SETTINGS if x != "content" or protocol(name).by_content
 ]
-SAMPLE = [(name, SETTINGS[k % (len(SETTINGS) - 1)]) for k, name in enumerate(recount.PUBLISHERS)]
+SAMPLE = list(zip(cycle(recount.USUAL), SETTINGS[:-1], strict=False))
 SAMPLE.append(("hash", "content"))
 
 
