@@ -13,6 +13,7 @@ import pytest
 import ringcast
 from spark_batch.spark.java import java_home, java_options, spark_home
 from tests.engine.run.measure.test_warmup import PLAIN
+from tests.engine.support import long_unless
 from tests.environment import succeed
 from tests.spark_batch import study
 from tests.spark_batch.support import BASE, plain_loop, sweep
@@ -91,21 +92,26 @@ json.dump(result, sys.stdout)
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    "of",
+    [SWEEP, long_unless(False, sweep(repetitions=2, method="interpreted"))],
+    ids=["small", "all metrics"],
+)
 def test_a_script_sweeps_on_its_own_session_of_a_spark_distribution_and_leaves_the_session_unchanged(
-    tmp_path,
+    tmp_path, of
 ):
     """The PySpark of a distribution is imported from zip files instead of being installed."""
     lib = shutil.copytree(spark_home() / "python" / "lib", tmp_path / "lib")
     (tmp_path / "study.py").write_text(Path(study.__file__).read_text("utf-8") + WITH_OWN_SESSION, "utf-8")
     (tmp_path / "engine.py").write_text("raise SystemExit('workers must not import this engine')")
-    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
     path = os.pathsep.join([*map(str, lib.glob("*.zip")), *filter(None, [os.environ.get("PYTHONPATH")])])
     env = os.environ | {"PYTHONPATH": path, "SPARK_HOME": str(spark_home()), "JAVA_HOME": str(java_home())}
     env |= {"PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
     result = json.loads(succeed(sys.executable, "-P", "study.py", java_options(), cwd=tmp_path, env=env))
     assert Path(result["pyspark"]).is_relative_to(lib / "pyspark.zip")
-    assert result["rows"] == plain_loop(SWEEP)
-    assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
+    assert result["rows"] == plain_loop(of)
+    assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == of.runs
     assert result["of the class"] == [[4, 1], [5, 1]]  # each node sends the publication once
     (stored,) = json.loads((tmp_path / "class/plugins.json").read_bytes())
     assert list(stored["sources"]) == ["study.py"]

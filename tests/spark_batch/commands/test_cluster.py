@@ -19,6 +19,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
 from spark_batch.commands.cluster import SECRET_FILE, Cluster
 from spark_batch.executor import shipping, tasks
+from tests.engine.support import long_unless
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.spark.ports import demands_secret
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
@@ -72,15 +73,17 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
         made.stop()
 
 
+@pytest.mark.parametrize(("chunk_runs", "first"), [(2, 8), long_unless(False, 1, 16)])
 def test_a_cluster_sweep_completes_although_workers_cannot_access_its_folder_and_one_hangs_and_dies(
-    cluster: Cluster, tmp_path: Path, closed_address
+    cluster: Cluster, tmp_path: Path, closed_address, chunk_runs: int, first: int
 ) -> None:
     with pytest.raises(ScenarioError, match="a cluster is already running"):
         cluster.start(workers=1)
     of, driver = sweep(), tmp_path / "driver"
     out = folder(driver / "out[1]", of)
-    out.write_plan(plan := Plan.of(of.runs, 2, 2, 8))  # the other 16 chunks wait for these 8
-    gate, later = Gate(tmp_path / "gate", "waves"), list(plan.order())[8:]
+    # The other chunks wait for the first chunks.
+    out.write_plan(plan := Plan.of(of.runs, chunk_runs, chunk_runs, first))
+    gate, later = Gate(tmp_path / "gate", "waves"), list(plan.order())[first:]
     gate.hold(later)
     python, notes = cluster.folder / "python", cluster.folder / "notes"
     python.write_text(WORKERS_PYTHON.format(out=out.path, notes=notes, python=sys.executable))

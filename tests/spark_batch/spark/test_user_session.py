@@ -10,6 +10,7 @@ import zipfile
 import pytest
 
 from spark_batch.spark.java import java_home, spark_home
+from tests.engine.support import long_unless
 from tests.spark_batch.spark.ports import demands_secret
 from tests.spark_batch.spark.test_site import running_site
 from tests.spark_batch.support import plain_loop, sweep
@@ -75,7 +76,14 @@ def tuning(report):
 
 
 @pytest.mark.slow
-def test_a_sweep_starts_a_session_with_sparks_defaults_and_a_ui_that_listens_only_on_loopback(tmp_path):
+@pytest.mark.parametrize(
+    ("first", "of"),
+    [("", SWEEP), long_unless(False, TABLE, sweep(repetitions=2, method="interpreted"))],
+    ids=["small", "after a table"],
+)
+def test_a_sweep_starts_a_session_with_sparks_defaults_and_a_ui_that_listens_only_on_loopback(
+    tmp_path, first, of
+):
     """It is also the active session, and has the settings in SPARK_HOME and the archives on PYTHONPATH."""
     with zipfile.ZipFile(tmp_path / "deps.zip", "w") as archive:
         archive.writestr("mine.py", "def double(x): return 2 * x")
@@ -84,11 +92,11 @@ def test_a_sweep_starts_a_session_with_sparks_defaults_and_a_ui_that_listens_onl
     path = os.pathsep.join(filter(None, [str(tmp_path / "deps.zip"), ENV.get("PYTHONPATH")]))
     env = {"SPARK_HOME": str(tmp_path), "SPARK_CONF_DIR": "", "PYTHONPATH": path}
     (tmp_path / "engine.py").write_text("raise SystemExit('workers must not import this engine')")
-    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
     report = started(
-        tmp_path, SWEEPS + ACTIVE + IMPORTS, "spark.app.name mine", (sys.executable, "-P"), **env
+        tmp_path, first + SWEEPS + ACTIVE + IMPORTS, "spark.app.name mine", (sys.executable, "-P"), **env
     )
-    assert json.loads((tmp_path / "rows.json").read_text()) == plain_loop(SWEEP)
+    assert json.loads((tmp_path / "rows.json").read_text()) == plain_loop(of)
     assert report["conf"]["spark.app.name"] == "mine"
     assert (report["conf"]["spark.authenticate"], report["conf"]["spark.ui.killEnabled"]) == ("true", "false")
     assert "log4j2.configurationFile" in report["options"]
