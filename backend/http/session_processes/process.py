@@ -273,7 +273,8 @@ class SessionProcess:
             self.end(f"this took more than {self.settings.answer_s:g} s, so the server has ended it")
             raise Ended(self.fault) from None
         finally:
-            del self._requests[id]
+            # The future holds its error, whose traceback holds this frame. That cycle would keep the request's body.
+            del self._requests[id], answer
             listener.cancel()
         raise Ended(self.fault)
 
