@@ -22,8 +22,10 @@ from backend.http.turns import IN_ALL
 from tests.backend.http.expensive_inputs import ENDLESS_CHECK, EVENTS, inputs, link, sweep
 from tests.backend.http.test_static_page import page  # noqa: F401
 from tests.backend.support import Viewer, kind, scenario, wait_for
+from tests.engine.support import long_unless
 
 PATIENCE_S = 120.0
+FROM_S = 50
 PUBLISH = {"t": 40, "do": "publish", "node": "0", "channel": "c"}
 SERVE = f"""
 import resource, sys
@@ -42,6 +44,7 @@ SETTINGS = {
     "SESSION_MB": "600",
     "CREATE_BURST": "1000",
     "PARK_S": "2",
+    "ANSWER_S": "600",  # on a busy machine, a question must still reach its limit on CPU time first
     "MIN_FREE_MB": "0",
 }
 
@@ -74,10 +77,24 @@ def _client(url, address):
 
 def _session(client, **changes):
     response = client.post(
-        "/api/sessions", json={"scenario": scenario(**changes), "play": False, "from_s": 50}
+        "/api/sessions", json={"scenario": scenario(**changes), "play": False, "from_s": FROM_S}
     )
     assert response.status_code == 201, response.text
     return response.json()
+
+
+@contextmanager
+def _live_session(client, **changes):
+    """Yield the id of a session that has reached its time, and that a viewer keeps in memory.
+
+    Without a viewer, it would move to disk during any request that takes longer than `PARK_S`.
+    """
+    session = _session(client, **changes)
+    with Viewer(f"ws://{client.base_url.netloc.decode()}{session['ws']}") as viewer:
+        viewer.until("welcome")
+        info = f"/api/sessions/{session['id']}"
+        wait_for(lambda: client.get(info).json()["t"] == FROM_S, "the replay", PATIENCE_S)
+        yield session["id"]
 
 
 def _finished_sweep(client, name):
@@ -143,7 +160,12 @@ def test_every_route_has_an_expensive_input():
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="it reads the peak of memory from /proc")
-def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_visitor(tmp_path, page):  # noqa: F811
+@pytest.mark.parametrize("awaited", [1, long_unless(False, IN_ALL)])
+def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_visitor(
+    tmp_path,
+    page,  # noqa: F811
+    awaited,
+):
     with (
         _server(tmp_path, page) as (pid, url),
         _client(url, "192.0.2.1") as heavy,
@@ -151,10 +173,12 @@ def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_vi
     ):
         watched = _session(other)
         idle_mb = _megabytes(pid, "VmRSS")
-        with Viewer(url.replace("http", "ws") + watched["ws"], watched["token"]) as viewer:
+        with (
+            Viewer(url.replace("http", "ws") + watched["ws"], watched["token"]) as viewer,
+            _live_session(heavy, events=[*EVENTS[:2_000], PUBLISH]) as live,
+        ):
             viewer.until("welcome")
-            names = {"PARKED": _session(heavy, events=EVENTS[:10_000])["id"]}
-            names["SESSION"] = _session(heavy, events=[*EVENTS[:2_000], PUBLISH])["id"]
+            names = {"SESSION": live, "PARKED": _session(heavy, events=EVENTS[:10_000])["id"]}
             parked = f"/api/sessions/{names['PARKED']}"
             wait_for(
                 lambda: heavy.get(parked).json().get("parked"), "the session to move to disk", PATIENCE_S
@@ -191,6 +215,7 @@ def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_vi
                 assert len(answered()) < IN_ALL
                 assert kind(viewer.command(1_000, do="fail-node", node="1")) == "done"
                 _finished_sweep(other, "of the other visitor")
+                wait_for(lambda: len(answered()) >= awaited, "the other checks to be ended", PATIENCE_S)
                 for connection in answered():
                     assert "1.5 s of CPU time" in json.load(connection.getresponse())["error"]["message"]
         _check_form(heavy)
