@@ -39,6 +39,7 @@ from engine.sweeps.earlier.stored_metrics import with_stored_metrics
 from engine.sweeps.earlier.total_energy import with_total_energy
 from engine.sweeps.files import Files, LocalFiles
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import check_declared
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
 from engine.sweeps.versions import FORMAT, VERSIONS, Versions, is_other_engine, other_engine
@@ -290,6 +291,7 @@ class Folder:
     def sweep(self) -> Sweep:
         """Load the sweep in this folder. Raises: ScenarioError"""
         sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
+        check_declared(sweep.metrics)
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable
             if self.outdated and (points := (self.read_summary() or {}).get("points")):

@@ -112,6 +112,16 @@ def check_names(metrics: Mapping[str, str], specs: Sequence[ProtocolSpec], *, ro
             raise ScenarioError(path, name, alternatives(name, known_names), f"not {where}")
 
 
+def check_declared(metrics: Sequence[str]) -> None:
+    """Raise ScenarioError if a stored sweep has a metric that only a later or changed Ringcast declares."""
+    for name in metrics:
+        try:
+            declaration(name)
+        except KeyError:
+            allowed = "opening the sweep with the Ringcast that has simulated it"
+            raise ScenarioError("metrics", name, allowed, "not a metric of this version") from None
+
+
 def check_columns(metrics: Sequence[str]) -> None:
     """Raise ScenarioError if there are too many metrics, or a protocol's own metric has a name that Spark cannot use."""
     if len(metrics) > MOST_METRICS:

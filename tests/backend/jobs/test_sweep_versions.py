@@ -188,6 +188,13 @@ def test_a_damaged_or_newer_versions_json_is_an_error(old, text, says):
         old.begin()
 
 
+def test_a_sweep_with_a_metric_of_a_later_version_is_an_error_that_names_the_metric(old):
+    document = json.loads(old.read("sweep.json")) | {"metrics": ["delay_spread_s"]}
+    old.write("sweep.json", json.dumps(document).encode())
+    with pytest.raises(ScenarioError, match='not a metric of this version \\(found "delay_spread_s"'):
+        old.sweep()
+
+
 @pytest.mark.parametrize("summarised", [True, False])
 def test_old_sweep_results_stay_readable_when_the_default_metrics_have_changed(old, monkeypatch, summarised):
     monkeypatch.setattr("engine.sweeps.metrics.default_metrics", lambda *_, **__: ["messages", "healed_s"])
