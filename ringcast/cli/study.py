@@ -68,7 +68,7 @@ def _request(args: argparse.Namespace) -> Request:
             raise ScenarioError(argument, "nothing", allowed, "this study needs it")
         if field in given and field not in study.needs + study.takes:
             # A Spark master's URL may contain a token, so the value is not repeated.
-            raise ScenarioError("study", args.name, allowed, f"it takes no {argument}")
+            raise ScenarioError(f"study {args.name}", argument, allowed, "not an argument of this study")
     for extra in study.extras:
         require(extra, f"study {args.name}")
     if "out" in study.needs:

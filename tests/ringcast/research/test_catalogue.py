@@ -221,9 +221,9 @@ def test_the_winner_maps_continue_an_earlier_sweep_and_end_with_the_code_of_a_fa
     [
         ("wake-interval", "--out: this study needs it"),
         ("measured-links", "INPUT: this study needs it"),
-        ("wake-interval --out new --cases 3", "it takes no --cases"),
-        ("contikimac --out new", "it takes no --out"),
-        ("convergence small.k7", "it takes no INPUT"),
+        ("wake-interval --out new --cases 3", 'not an argument of this study (found "--cases")'),
+        ("contikimac --out new", 'not an argument of this study (found "--out")'),
+        ("convergence small.k7", 'not an argument of this study (found "INPUT")'),
         ("wake-interval --out taken", "is a directory"),
         ("measured-links missing.k7", "no such file"),
         ("link-selection missing.k7", "no such file"),
