@@ -83,7 +83,7 @@ def test_workers_check_a_plugin_whose_file_was_deleted_after_loading(here, tmp_p
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "failure", ["os._exit(0)", "exec('raise KeyboardInterrupt')"], ids=["dies", "raises"]
+    "failure", ["os.kill(os.getpid(), 9)", "exec('raise KeyboardInterrupt')"], ids=["dies", "raises"]
 )
 def test_a_parallel_check_reruns_the_job_of_a_worker_process_that_fails(here, tmp_path, capfd, failure):
     dies = f"os.getpid() == {os.getpid()} or {failure}; {DELIVER}"
