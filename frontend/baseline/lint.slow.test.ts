@@ -39,7 +39,7 @@ it('finds newer functions in scripts and Svelte files, and accepts older functio
   }
 })
 
-it('leaves newer methods with common names, and newer patterns, to TypeScript', { timeout: 120_000 }, () => {
+it('leaves newer methods with common names, and newer patterns, to TypeScript', () => {
   const lines = ['new Set().difference(new Set())', '[1].values().map(String)', '/a/v', '[1].toSorted()']
   const config = {
     extends: join(FRONTEND, 'tsconfig.json'),
@@ -71,11 +71,11 @@ it.each([
   'a { top: 1rcap }',
   '@starting-style { a { top: 0 } }',
   '@media (scripting: none) { a { top: 0 } }',
-])('finds the newer CSS in %s', { timeout: 60_000 }, async (code) => {
+])('finds the newer CSS in %s', async (code) => {
   expect(await lintStyles(code, IN_STYLES)).toHaveLength(1)
 })
 
-it('builds newer syntax into older syntax', { timeout: 120_000 }, async () => {
+it('builds newer syntax into older syntax', async () => {
   write('b.css', 'a { color: light-dark(red, blue); &:has(b) { height: 1lh } }')
   const input = write('b.js', "import './b.css'\nwindow.f = () => { using a = window.open() }")
   const outDir = join(folder, 'built')

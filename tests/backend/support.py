@@ -16,7 +16,7 @@ from backend.server.server import Server, listening, make_server
 from backend.settings import Settings
 from tests.backend.decode import Frame, Mirror, decode
 
-PATIENCE_S = 15.0
+PATIENCE_S = 60.0  # on a busy machine, starting the first session process can take half of this
 
 LINE: dict[str, Any] = {
     "version": 1,

@@ -36,10 +36,13 @@ def test_a_worker_is_reused_unless_it_has_grown_or_reached_a_limit(server):
     assert _call(server, os.getpid) == pid != os.getpid()
     _call(server, exec, "import sys; sys.kept = b'x' * 300_000_000", {})
     wait_for(lambda: not psutil.pid_exists(pid), "the large worker to end")
-    for code, message in (("while True: pass", r"0\.2 s of CPU time"), ("bytes(10**10)", "2,000 MB")):
+    for code, limit, message in (
+        ("while True: pass", {"most_s": 0.2}, r"0\.2 s of CPU time"),
+        ("bytes(10**10)", {}, "2,000 MB"),
+    ):
         pid = _call(server, os.getpid)
         with pytest.raises(OverLimit, match=message):
-            _call(server, exec, code, {}, most_s=0.2)
+            _call(server, exec, code, {}, **limit)
         wait_for(lambda pid=pid: not psutil.pid_exists(pid), "the worker to end")
 
 

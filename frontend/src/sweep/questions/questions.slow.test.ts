@@ -127,14 +127,14 @@ describe('the ready questions', () => {
       expect([2, 3], one.title).toContain(runs.length)
       expect(Math.max(...runs), one.title).toBeLessThanOrEqual(100)
     }
-  }, 120_000)
+  })
 
   it('are accepted by a server with the default limits, after one second and after ten minutes', () => {
     const all = distinct(starts, [1, 600])
     const documents = all.map(({ document }) => document)
     const problems = engine<(string | null)[]>('check', documents)
     expect(all.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`))).toEqual([])
-  }, 120_000)
+  })
 
   it('include a question about failures that the server accepts for edited runs and the first visit', () => {
     const offered = starts
@@ -146,7 +146,7 @@ describe('the ready questions', () => {
       offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
     ).toEqual([])
     expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
-  }, 120_000)
+  })
 
   it('include the choice of a protocol, which the server accepts for edited runs and the first visit', () => {
     const offered = starts
@@ -163,7 +163,7 @@ describe('the ready questions', () => {
       offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
     ).toEqual([])
     expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
-  }, 120_000)
+  })
 
   it('ask about loss, healing and size on the first visit', () =>
     expect(names('first-visit')).toEqual([
@@ -201,7 +201,7 @@ describe('the ready questions', () => {
       if (fragile.some((name) => text.includes(`"name":"${name}"`)))
         expect(text, title).not.toMatch(/"loss":(1|0\.)|radio\.loss|loss-burst|"storm"|speed_m_per_s/)
     }
-  }, 120_000)
+  })
 
   it('leave the duration, the warm-up and the times of the traffic automatic', () => {
     for (const { title, document } of distinct(starts, [600])) {
@@ -210,7 +210,7 @@ describe('the ready questions', () => {
         /duration_s|warmup_s|start_s|end_s/,
       )
     }
-  }, 120_000)
+  })
 
   it('keep the subscribers of a workload', () =>
     expect(ask(start('a small workload'))[0]!.document.base['workload']).toMatchObject({ subscribers: 2 }))
@@ -299,7 +299,7 @@ describe('the ready questions', () => {
     const [result] = engine<{ rows: Row[] }[]>('simulate', [alone])
     // The example heals in 25 s. The failure of a router that is no broker heals in 4 s.
     expect(result?.rows[0]?.['healed_s']).toBeGreaterThan(15)
-  }, 60_000)
+  })
 
   it('are small for a plug-in without services, judges and compiled code', () => {
     const one = { ...start('token-ring'), judged: false }
