@@ -21,8 +21,8 @@ TESTS = {
         "Playwright": "playwright test -c e2e --grep-invert '@slow|@long'",
     },
     "slow": {
-        # Many of these tests wait for other processes, so a third worker keeps two cores busy.
-        "pytest": "pytest -q -n 3 --dist loadfile -m 'slow and not long' --durations 10",
+        # A third worker would starve the processes that the server starts with the lowest priority.
+        "pytest": "pytest -q -n 2 --dist loadfile -m 'slow and not long' --durations 10",
         "Playwright": "playwright test -c e2e --grep @slow --grep-invert @long",
     },
     "long": {
