@@ -293,7 +293,7 @@ test('nothing is covered with a caption, a selection, Present mode or the Code v
   await expectPresented(page, 'the form of a poll', [ask, form.getByRole('button', { name: 'Hide a fault' })])
 })
 
-test('long names and a warning are not covered, and a lesson closes the code and the warning @long', async ({
+test('long names and a warning are not covered, and a lesson closes the code and the warning @slow', async ({
   page,
 }) => {
   await openSession(page, {
@@ -369,7 +369,7 @@ test('nothing is covered in comparisons of two and four runs @slow', async ({ pa
   await expectPresented(page, 'a comparison', [paneSwitch(page), page.getByTestId('compared').last()])
 })
 
-test('nothing is covered in four runs with mobile nodes, their brokers and their routes @long', async ({
+test('nothing is covered in four runs with mobile nodes, their brokers and their routes @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
@@ -395,7 +395,7 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   expect(4 + ((await xOf('s1')) - (await xOf('p'))) / pixelsPerMetre).toBeGreaterThan(154)
 })
 
-test('the ring of one of four runs is legible beside the code @long', async ({ page }) => {
+test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {
   await openFigure(page)
   await compareAll(page, ['Flooding', 'RingPS', 'Shen'])
   await showPane(page, 'overlay')
@@ -416,7 +416,7 @@ test('the ring of one of four runs is legible beside the code @long', async ({ p
   }
 })
 
-test('the story line stays visible beside the code, and the ring stays large @long', async ({ page }) => {
+test('the story line stays visible beside the code, and the ring stays large @slow', async ({ page }) => {
   await openFigure(page)
   await page.keyboard.press('v')
   await expect(button(page, 'Check')).toBeVisible()

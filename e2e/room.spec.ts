@@ -164,7 +164,7 @@ test('each panel of a run leaves the network its room @slow', async ({ page }) =
   await expectRoom('a poll', button(page, 'Show the answers'), page.getByText('No', { exact: true }))
 })
 
-test('a lesson leaves the network its room, also with a card and Why? @long', async ({ page }) => {
+test('a lesson leaves the network its room, also with a card and Why? @slow', async ({ page }) => {
   await page.goto('/#lesson.leases.8')
   await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
   const { expectRoom, expectSomeRoom } = await roomChecks(page)

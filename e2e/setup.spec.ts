@@ -35,7 +35,7 @@ test.use({ expectedErrors: [/422/] })
 
 test.beforeEach(({ page }) => openMesh(page))
 
-test('the protocol form offers the declared parameters, and refuses values out of range @long', async ({
+test('the protocol form offers the declared parameters, and refuses values out of range @slow', async ({
   page,
 }) => {
   const panel = await openParameters(page)

@@ -121,7 +121,6 @@ def test_an_exercise_answer_of_an_earlier_release_loads(ringcast, files_of, file
     assert f"\n{name}: " in listed
 
 
-@pytest.mark.slow
 @each("checks.json", having="words", fast="2.1.0-failed")
 def test_the_check_command_reproduces_the_reports_of_earlier_releases(
     ringcast, files_of, tmp_path, version, name, then

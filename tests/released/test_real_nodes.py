@@ -118,7 +118,6 @@ def shake_hands(sock, version):
     return settings
 
 
-@pytest.mark.slow
 @each_version("node/datagrams.json", slow="2.[3-9].0")
 def test_a_node_refuses_a_released_node_and_names_both_versions_and_the_remedy(sock, start_node, version):
     port, then = sock.getsockname()[1], frozen(version, "node/datagrams.json")["settings"]

@@ -28,7 +28,7 @@ def test_the_example_sweep_compares_two_protocols_without_errors(session: Sessio
     assert pairs[["a", "b", "n"]].to_numpy().tolist() == [["PSVR", "single tree", 2]] * 4 * 3
 
 
-@pytest.mark.long
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
 @unequal_reach
 def test_the_notebooks_stored_outputs_match_a_fresh_execution(

@@ -146,7 +146,7 @@ describe('the browser history', () => {
     }
     expect(wrong.slice(0, 5)).toEqual([])
     expect(count).toBe(STEPS.length ** 4)
-  }, 60_000)
+  })
 
   it('gets no entry from a web UI inside a frame', () => {
     for (const steps of sequences(2)) {

@@ -98,7 +98,7 @@ it('the headline is "All correct" only without any problem, and otherwise names 
   }
   expect([...broken]).toEqual([])
   expect(topics.size).toBe(17)
-}, 60_000)
+})
 
 it.each([
   [[1, 1, 1], '3 Isolated nodes'],

@@ -42,7 +42,6 @@ def graph_of(run):
     return hears.subgraph(alive).to_undirected(reciprocal=True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [slow_unless(name == "lora", name) for name in RADIOS])
 def test_a_move_does_what_its_preview_said(name):
     (radio, step), r = RADIOS[name], Random(name)

@@ -46,9 +46,6 @@ FAULTS = [
     {"t": 29, "do": "storm", "duration_s": 5, "link_flaps_per_s": 0.5, "crashes_per_s": 0.3, "repair_s": 1},
 ]
 PUBLISHERS = [name for name in protocols() if protocol(name).services]
-PUBLISHERS.sort(
-    key=lambda name: name in ("mpl", "managed-flooding")
-)  # the order decides which radios a protocol meets in the sample
 CONDITIONS = list(product(("heavy", "light"), (True, False)))  # the load, and whether there are faults
 USUAL = ("psvr", "hash", "phoenix", "mft", "aodv", "mpl", "managed-flooding")
 # Each of these meets a heavy load with faults on one radio, and PSVR meets the other conditions on other radios.

@@ -136,12 +136,15 @@ def problems(network, radio, protocol):
 
 
 def combinations():
-    """Yield all cases. In the slow cases, each protocol meets every network and every radio."""
-    for (i, network), (j, radio), (k, protocol) in product(*map(enumerate, (NETWORKS, RADIOS, PROTOCOLS))):
-        case = network, radio, protocol
-        is_slow = (i + 3 * k) % len(RADIOS) == j or refusal(*case)  # a refusal needs no run
-        mark = pytest.mark.slow if is_slow else pytest.mark.long
-        yield pytest.param(*case, marks=() if case in SAMPLE else mark)
+    """Yield all cases. In the slow cases, each protocol runs on every network with one of the accepted radios, in turn."""
+    for (i, network), (k, protocol) in product(enumerate(NETWORKS), enumerate(PROTOCOLS)):
+        accepted = [radio for radio in RADIOS if not refusal(network, radio, protocol)]
+        for radio in RADIOS:
+            case = network, radio, protocol
+            # A refusal needs no run.
+            is_slow = radio not in accepted or radio == accepted[(i + 3 * k) % len(accepted)]
+            mark = pytest.mark.slow if is_slow else pytest.mark.long
+            yield pytest.param(*case, marks=() if case in SAMPLE else mark)
 
 
 @pytest.mark.parametrize(("network", "radio", "protocol"), list(combinations()))
