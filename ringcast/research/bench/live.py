@@ -48,7 +48,12 @@ def measure(args: argparse.Namespace) -> int:
             "version": 1,
             "topology": {"kind": "grid", "rows": side, "cols": side},
             "protocol": {"name": "psvr"},
-            "workload": {"subscribers": 10, "start_s": 20, "publications": "periodic", "rate_per_s": 0.2},
+            "workload": {
+                "subscribers": min(10, side**2),
+                "start_s": 20,
+                "publications": "periodic",
+                "rate_per_s": 0.2,
+            },
             "duration_s": 2_000,
         }
     )
