@@ -30,6 +30,7 @@ from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import WebSocketException
 
 from backend.system.open_files import allow_many_files
+from backend.system.terminal import index
 from engine.core.errors import ScenarioError
 from ringcast.research.bench.browser import PATIENCE_S, Browser
 from ringcast.research.bench.class_questions import Questions, create_session
@@ -57,17 +58,17 @@ class Watching:
 def add_options(parser: argparse.ArgumentParser) -> None:
     """Add this benchmark's options to the parser."""
     parser.add_argument(
-        "--watchers", type=int, default=300, help="number of viewers of one session (default: %(default)s)"
+        "--watchers", type=index, default=300, help="number of viewers of one session (default: %(default)s)"
     )
     parser.add_argument(
         "--asking",
-        type=int,
+        type=index,
         default=30,
         help="how many of the viewers ask Why? at once (default: %(default)s)",
     )
     parser.add_argument(
         "--visitors",
-        type=int,
+        type=index,
         default=100,
         help="number of visitors who open one link (default: %(default)s)",
     )
@@ -119,7 +120,7 @@ async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
             questions = await Questions.about(presenter, session)
             tracks = [session["id"], *await _compare(socket, COMPARED[: options.tracks - 1])]
             viewers = [new_browser() for _ in range(options.watchers)]
-            askers = viewers[: max(0, options.asking)]
+            askers = viewers[: options.asking]
             await asyncio.gather(*(asker.load_page() for asker in askers))  # for their cookies
             click = partial(_click, socket, node_ids, options.seconds)
             rows = await _lecture(viewers, tracks, click, questions.asked_by(presenter, askers))
@@ -149,7 +150,8 @@ async def _server(url: str | None, visitors: int) -> AsyncIterator[str]:
             yield url_match[0]
         finally:
             server.terminate()
-            await server.wait()
+            # Unlike `wait`, this closes the pipe, which the server's child processes keep open a little longer.
+            await server.communicate()
 
 
 async def _until(socket: ClientConnection, kind: str, ref: int | None = None) -> dict[str, Any]:
