@@ -2,9 +2,11 @@
 
 import re
 import shutil
+from itertools import accumulate
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 from xml.etree import ElementTree
 
 import pytest
@@ -78,14 +80,42 @@ def test_all_benchmarked_programs_that_need_no_compiler_have_matching_event_coun
 
 
 @pytest.mark.long
-def test_the_whole_engine_benchmark_measures_all_programs_and_they_do_the_same_work() -> None:
-    found = engine.run(quick=True, on_progress=lambda text: None)
+def test_the_whole_engine_benchmark_measures_all_programs_and_they_do_the_same_work(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    markdown = Mock(wraps=engine.markdown)
+    monkeypatch.setattr(engine, "markdown", markdown)
+    assert ringcast(["bench", "engine", "--quick", "--write", str(tmp_path)]) == 0
+    (found,) = markdown.call_args.args
     assert {r.name for r in found.results} == {name for name in engine_report.TITLES if name != "C++" or GPP}
     check_results(found.results)
     assert [(events, ns > 0) for events, ns in found.growth] == [(10**5, True), (10**6, True)]
     assert [s.name for s in found.starts] == STARTS
     assert all(s.cpu_s > 0 and s.seconds > 0 for s in found.starts)
-    assert ("no working g++" in engine_report.markdown(found)) == (not GPP)
+    printed = capsys.readouterr().out
+    assert ("no working g++" in printed) == (not GPP)
+    page, picture = tmp_path / "performance.md", tmp_path / "images" / "performance.svg"
+    assert printed.endswith(f"written: {page}\nwritten: {picture}\n")
+    assert printed.count("\n| 100 ") == len(found.results)
+    assert all(engine_report.TITLES[r.name] in page.read_text("utf-8") for r in found.results)
+    assert "SimPy, lean" in picture.read_text("utf-8")
+
+
+def test_the_thread_benchmark_reports_the_pair_with_the_median_ratio(monkeypatch: pytest.MonkeyPatch) -> None:
+    """On a fake clock, two threads are 3, 1 and 2 times as fast. The last pair is also the slowest."""
+    clock_s = accumulate([0, 3, 0, 1, 0, 2, 0, 2, 0, 8, 0, 4])
+    monkeypatch.setattr(engine, "time", SimpleNamespace(perf_counter=lambda: next(clock_s)))
+    monkeypatch.setattr(engine, "run_batch", lambda base, seeds, threads=1: {"digest": ["a", "b"]})
+    assert engine.threads(2, 3, lambda text: None) == (8, 4)
+
+
+@pytest.mark.parametrize("digests", [{1: "a", 2: "b"}, {1: None, 2: None}], ids=["different", "missing"])
+def test_the_thread_benchmark_fails_unless_one_and_two_threads_give_the_same_digests(
+    digests: dict[int, str | None], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(engine, "run_batch", lambda base, seeds, threads=1: {"digest": [digests[threads]]})
+    with pytest.raises(RuntimeError, match="depend on the number of threads"):
+        engine.threads(1, 1, lambda text: None)
 
 
 @pytest.mark.slow
