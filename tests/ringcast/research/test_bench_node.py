@@ -1,6 +1,7 @@
 """Tests `ringcast bench node`."""
 
 import os
+import sys
 from contextlib import nullcontext
 from itertools import count
 from types import SimpleNamespace
@@ -8,11 +9,12 @@ from types import SimpleNamespace
 import pytest
 
 from ringcast.research.bench import main, node
+from tests.environment import uv_pip
 
 
-def columns(capsys):
+def columns(capsys, contender="ringcast"):
     """Run the benchmark with 500 messages in a burst and 500 at a steady rate, and return its row by column name."""
-    assert main(["node", "--contender", "ringcast", "--burst", "500", "--faults", "1"]) == 0
+    assert main(["node", "--contender", contender, "--burst", "500", "--faults", "1"]) == 0
     head, _, row = (
         [x.strip() for x in line.split("|")[1:-1]] for line in capsys.readouterr().out.splitlines()[:3]
     )
@@ -56,3 +58,17 @@ def test_the_node_benchmark_measures_every_column_on_real_processes(capsys, monk
     assert measured.pop("contender") == "Ringcast, PSVR 2"
     assert 10 <= int(measured.pop("lost").replace(",", "")) < 1000
     assert all(float(x.replace(",", "")) > 0 for x in measured.values())
+
+
+@pytest.mark.long
+def test_the_node_benchmark_measures_every_column_of_zenoh_with_both_leases(capsys, monkeypatch, tmp_path):
+    """No extra of Ringcast contains Zenoh, so the test installs its newest version into a temporary folder."""
+    uv_pip("install", f"--python={sys.executable}", f"--target={tmp_path}", "eclipse-zenoh")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path), prepend=os.pathsep)
+    monkeypatch.setattr(node, "PATIENCE_S", 300.0)
+    default, tuned = columns(capsys, "zenoh"), columns(capsys, "zenoh-tuned")
+    assert (default.pop("contender"), tuned.pop("contender")) == ("Zenoh", "Zenoh, lease of 3.2 s")
+    for measured in (default, tuned):
+        assert int(measured.pop("lost").replace(",", "")) < 1000
+        assert all(float(x.replace(",", "")) > 0 for x in measured.values())
