@@ -6,12 +6,15 @@ import re
 from dataclasses import replace
 from itertools import pairwise, product
 from pathlib import Path
+from statistics import fmean
 
+import networkx as nx
 import pytest
 
 from engine.run.batch import varied
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast.cli import main as ringcast
 from ringcast.research.bench import main as bench
 from ringcast.research.bench import radio
 from ringcast.research.figures import make, psvr2, psvr_8, psvr_8_claims, psvr_11
@@ -82,6 +85,55 @@ def test_a_figure_with_a_lossy_radio_is_reproducible_byte_for_byte(name: str, tm
             "6 nodes, long run",
             "10 nodes, long run",
         } < found
+
+
+def figure(name: str, folder: Path, *keys: str) -> dict[tuple[str, ...], float]:
+    """Run `ringcast figure`, and return the means in its CSV file, indexed by these columns."""
+    assert ringcast(["figure", name, "--out", str(folder)]) == 0
+    return {tuple(row[key] for key in keys): float(row["mean"]) for row in rows(folder / f"{name}.csv")}
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("small")
+def test_psvr_figure_11_has_the_delivery_ratios_and_depths_of_single_interpreted_runs(tmp_path: Path) -> None:
+    means = figure("psvr-11", tmp_path, "series", "nodes", "tx_dbm", "metric")
+    seeds = connected_networks(psvr_11.document(10, SMALL_11.test_s), SMALL_11.tests)
+    for tx_dbm in (0, -10):
+        ratios, radii = [], []
+        for seed in seeds:
+            scenario = load_scenario(psvr_11.document(10, SMALL_11.test_s, tx_dbm) | {"seed": seed})
+            run = Run(scenario, engine="interpreted", drawn=False)
+            run.advance(SMALL_11.test_s)
+            delivered = sum(len(p.expected & p.delivered.keys()) for p in run.publications)
+            ratios.append(delivered / sum(len(p.expected) for p in run.publications))
+            radii.append(nx.radius(nx.Graph(run.network.links)))
+        assert means["by power", "10", str(tx_dbm), "ratio"] == pytest.approx(fmean(ratios), abs=1e-5)
+        assert means["by power", "10", str(tx_dbm), "depth"] == fmean(radii)
+    assert means["connected", "10", "-10", "ratio"] == means["by power", "10", "-10", "ratio"]
+    # An episode loses at least 30 % of all frames, and PSVR does not retransmit.
+    assert means["episodes, during - before", "", "", "change"] < -0.2
+    assert means["episodes, after - during", "", "", "change"] > 0.2
+    assert "10 nodes" in (tmp_path / "psvr-11.svg").read_text("utf-8")
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("small")
+def test_the_figure_of_psvr2_has_the_known_costs_of_flooding_and_the_differences_to_shen(
+    tmp_path: Path,
+) -> None:
+    means = figure("psvr2", tmp_path, "series", "side_m", "metric")
+    for side, suffix in product(("140", "100"), ("", ", slow fading")):
+        # Flooding's only control messages are the hellos, one every 2 s.
+        assert means[f"flooding{suffix}", side, "upkeep"] == pytest.approx(0.5, abs=0.01)
+        assert means[f"flooding{suffix}", side, "messages"] > means[f"Shen{suffix}", side, "messages"]
+        for rival in ("Shen", "Shen, same tree"):
+            difference = means[f"PSVR 2{suffix}", side, "ratio"] - means[rival + suffix, side, "ratio"]
+            paired = means[f"PSVR 2 - {rival}{suffix}", side, "difference"]
+            assert paired == pytest.approx(difference, abs=1e-5)
+        # A failure is noticed 3.2 s after the last hello, and the hellos are about 1 s apart.
+        assert 2 < means["PSVR 2", side, "healed_failure"] < means["PSVR", side, "healed_failure"]
+    picture = (tmp_path / "psvr2.svg").read_text("utf-8")
+    assert all(title in picture for title in (*psvr2.PROTOCOLS, *psvr2.METRICS.values()))
 
 
 @pytest.mark.slow
