@@ -17,6 +17,27 @@ from tests.engine.run.code.test_code import LINE as FLOODED_LINE
 
 CASES = Path(__file__).with_name("line_value_cases.txt").read_text("utf-8")
 """A protocol in which each line is followed by its expected values, after `#:`."""
+DEEP = """
+import sys
+import traceback
+
+from ringcast import Protocol, message
+
+def descend(levels):
+    return descend(levels - 1) + 1 if levels else 0
+
+class Deep(Protocol):
+    def publish(self, p):
+        first = 1 + 1
+        levels = sys.getrecursionlimit() - sum(1 for _ in traceback.walk_stack(sys._getframe())) - 7
+        if descend(levels) == levels:
+            last = 2 + 2
+
+    @message
+    def unused(self, sender):
+        pass
+"""
+"""A protocol whose rule leaves too few stack frames for describing a value."""
 
 
 def by_line(call, file):
@@ -90,6 +111,19 @@ def test_the_line_tracer_counts_but_shows_no_values_for_lines_beyond_its_stateme
     )  # the echo: `if`, `seen =`, `for`, `if`, and `return` twice
     assert call["lines_without_values"] == 4
     assert "for k in range(st.par.memory):" not in by_text(call, FLOODING)
+
+
+def test_a_rule_close_to_the_recursion_limit_runs_to_its_end_without_further_values(own_registry):
+    loaded(DEEP)
+    (call,) = traced(played(LINE | {"protocol": {"name": "deep"}}, 2))["calls"]
+    first, last = (
+        DEEP.split("\n").index(x) + 1 for x in ("        first = 1 + 1", "            last = 2 + 2")
+    )
+    found = by_line(call, "mine.py")
+    assert found[first] == "first 2"
+    assert last in call["lines"][0]["lines"]
+    assert last not in found
+    assert call["lines_without_values"] > 0
 
 
 def test_the_value_formatter_handles_numpy_values_and_abbreviates_large_containers():
