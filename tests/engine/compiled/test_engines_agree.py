@@ -75,7 +75,7 @@ def test_the_engine_comparison_detects_runs_with_different_seeds() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "params", [{}, {"route_metric": "etx", "route_table_s": 2.0}], ids=["default", "etx"]
+    "params", [{"route_metric": "hops"}, {"route_metric": "etx", "route_table_s": 2.0}], ids=["hops", "etx"]
 )
 def test_both_engines_agree_on_multi_hop_messages_through_a_hub_of_150_nodes(params: dict[str, Any]) -> None:
     events = [{"t": 1.5, "do": "fail-node", "node": "135"}]
