@@ -163,7 +163,7 @@ def test_the_bound_does_not_cover_ringps():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shortcuts", RULES)
-@pytest.mark.parametrize("protocol", ["psvr", long_unless(False, "ringps")])
+@pytest.mark.parametrize("protocol", ["psvr", "ringps"])
 def test_the_method_routes_counts_the_simulated_transmissions_with_every_rule(protocol, shortcuts):
     for seed in range(10):
         scenario = document(protocol, *random_case(seed), shortcuts=shortcuts)
