@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
+import numpy as np
+
 from engine.core.declare import (
     Column,
     Input,
@@ -31,7 +33,11 @@ from engine.layers.routing import routed
     FLOOD_LISTS,
     FLOOD_SELF,
     FLOOD_APPLICATION,
-) = range(10)
+    FLOOD_TRACE,
+    CONSTANT_LIST,
+    NO_NODE,
+) = range(13)
+LONGER_THAN_ANY_ROW = np.zeros(99, np.int64)
 
 
 class Odd(NamedTuple):
@@ -74,6 +80,8 @@ def stray(st: Any, net: Net, v: int) -> None:  # noqa: C901 - the compiled subse
         net.after(v, -0.5, Ping(1))
     elif fault == TOO_LARGE:
         odd.small[v] = 1000
+    elif fault == CONSTANT_LIST:
+        net.after(v, 1.0, Roll(len(LONGER_THAN_ANY_ROW), LONGER_THAN_ANY_ROW))
     while fault == FLOOD:
         net.broadcast(v, Ping(2))
     while fault == FLOOD_LISTS:
@@ -82,6 +90,8 @@ def stray(st: Any, net: Net, v: int) -> None:  # noqa: C901 - the compiled subse
         net.after(v, 1.0, Ping(3))
     while fault == FLOOD_APPLICATION:
         net.deliver(v, 0, 1)
+    while fault == FLOOD_TRACE:
+        net.count_routed(v, 1)
 
 
 def on_ping(st: Any, net: Net, v: int, j: int, m: Ping) -> None:
@@ -131,7 +141,7 @@ def spec(name: str, every: Mapping[Any, str], params: tuple[Param, ...]) -> Prot
 STRAYING = spec(
     "straying",
     {stray: "stray_s"},
-    (Param("stray_s", 1.0, "", "", 0.1, 60.0), Param("fault", 0, "", "", 0, 9)),
+    (Param("stray_s", 1.0, "", "", 0.1, 60.0), Param("fault", 0, "", "", 0, NO_NODE)),
 )
 UNEVEN = spec(
     "uneven",
@@ -158,13 +168,20 @@ class Ask(NamedTuple):
 
 
 def ask(st: Any, net: RoutedNet, v: int) -> None:
-    """Send a request to a random node."""
+    """Send a request to a random node, after the violation that the parameter `fault` selects."""
+    if st.par.fault == NO_NODE:
+        net.send(v, Ask(st.env.n + v, v, 1))
+    elif st.par.fault == BAD_SLOT:
+        net.unicast(v, st.odd.degree[v], Ask(v, v, 0))
+    while st.par.fault == FLOOD:
+        net.unicast(v, 0, Ask(v, v, 0))
     net.send(v, Ask(int(net.uniform(v) * st.env.n), v, 1))
 
 
 def on_ask(st: Any, net: RoutedNet, v: int, j: int, m: Ask) -> None:
-    """Count the message, and send a reply if it is a request."""
+    """Count the message, add its last hop to a checksum, and send a reply if it is a request."""
     st.odd.heard[v] += 1
+    st.odd.latest[v] += net.sender(v, j) + 1
     if m.answers == 1:
         net.send(v, Ask(m.sender, v, 0))
 

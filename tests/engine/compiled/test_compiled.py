@@ -21,6 +21,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import odd
 from tests.engine.cases import differences, seen
+from tests.engine.support import play
 
 
 def document(name: str, n: int = 4, duration: float = 10.0, **params: Any) -> dict[str, Any]:
@@ -181,6 +182,42 @@ def test_compiled_engine_raises_protocol_bug_for_a_rule_that_sends_endlessly(fau
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("fault", "words"),
+    [
+        (odd.FLOOD, "one rule sends too much at once, the last a PING"),
+        (odd.FLOOD_TRACE, "one rule sends too much at once"),
+        (odd.CONSTANT_LIST, r"ROLL\.who: 99 entries, but there is room for only"),
+    ],
+    ids=["digest", "trace", "queued list"],
+)
+def test_compiled_engine_raises_protocol_bug_before_a_buffer_overflows(fault: int, words: str) -> None:
+    run = Run(load_scenario(document("straying", fault=fault)), engine="compiled", trace="all")
+    sim = run.simulation.sim
+    # With only the guaranteed room left, the digest's buffer fills before the buffer of frames.
+    sim.k[kernel.WORDS] = len(sim.net.words) - sim.k[kernel.NEED_WORDS]
+    with pytest.raises(ProtocolBug, match=rf"straying: {words}.*, in `stray` of node 1"):
+        run.advance(10.0)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("engine", "fault", "words"),
+    [
+        ("interpreted", odd.BAD_SLOT, r"ASK is sent to slot (\d) of a node with \1 neighbours"),
+        ("compiled", odd.BAD_SLOT, r"ASK is sent to slot (\d) of a node with \1 neighbours"),
+        ("compiled", odd.FLOOD, "one rule sends .*too many messages"),
+    ],
+)
+def test_an_invalid_slot_or_endless_sends_raise_protocol_bug_on_a_shared_medium(
+    engine: str, fault: int, words: str
+) -> None:
+    given = document("asking", fault=fault) | {"radio": {"kind": "ideal", "order": "random"}}
+    with pytest.raises(ProtocolBug, match=f"asking: {words}"):
+        Run(load_scenario(given), engine=engine).advance(10.0)
+
+
+@pytest.mark.slow
 def test_compiled_engine_raises_and_suggests_a_fix_if_a_value_exceeds_its_declared_range() -> None:
     run = Run(load_scenario(document("straying", fault=odd.TOO_LARGE)), engine="compiled")
     words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or run"
@@ -258,6 +295,14 @@ def test_both_engines_agree_on_etx_routes_and_routing_tables(more: dict[str, Any
             for link in network.links[:20]:
                 run.command({"do": "set-loss", "loss": loss, "link": [network.ids[v] for v in link]})
     assert runs[0].travel["ROUTES"]["overlay"] > 50
+
+
+@pytest.mark.slow
+def test_both_engines_drop_a_multi_hop_message_for_a_node_that_does_not_exist() -> None:
+    given = document("asking", fault=odd.NO_NODE) | {"radio": {"kind": "unit-disk"}}
+    slow, fast = (play(given, engine=name) for name in ("interpreted", "compiled"))
+    assert not differences(seen(slow), seen(fast))
+    assert views.dropped(fast.simulation)["dead-link"] > 30, "each of four nodes sends one a second"
 
 
 # --- the queue
