@@ -7,6 +7,7 @@ import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import psutil
 import pytest
@@ -20,7 +21,9 @@ from spark_batch.executor.memory import LimitedProcess
 from spark_batch.executor.play import Player
 from spark_batch.spark.errors import Cancelled
 from tests.backend.support import wait_for
+from tests.environment import succeed
 from tests.spark_batch.support import folder, rows
+from tools.console import ROOT
 
 
 def ring(nodes, duration_s, **more):
@@ -141,8 +144,16 @@ def allocate_and_wait(mb):
     return kept
 
 
-@pytest.mark.slow
-def test_a_limited_process_has_more_room_only_while_it_compiles():
+def in_new_process(check):
+    """Run a function of this module in a new interpreter.
+
+    The limit is on growth. A fork of the test's own process could reuse the memory that earlier tests have freed.
+    """
+    code = f"from tests.spark_batch.driver.test_limits import {check.__name__} as check; check()"
+    succeed(sys.executable, "-c", code, cwd=ROOT)
+
+
+def check_room_for_the_compiler():
     child = LimitedProcess(20)
     assert (child.call(allocate, 5), child.call(compile_and_allocate, 100)) == (5 * 10**6, 100 * 10**6)
     with pytest.raises(MemoryError):
@@ -151,10 +162,21 @@ def test_a_limited_process_has_more_room_only_while_it_compiles():
 
 
 @pytest.mark.slow
-def test_on_a_system_without_memory_limits_the_parent_measures(monkeypatch):
-    monkeypatch.setattr("spark_batch.executor.memory.sys", type("sys", (), {"platform": "darwin"}))
-    with pytest.raises(MemoryError):
+def test_a_limited_process_has_more_room_only_while_it_compiles():
+    in_new_process(check_room_for_the_compiler)
+
+
+def check_measuring_on_macos():
+    with (
+        patch("spark_batch.executor.memory.sys", SimpleNamespace(platform="darwin")),
+        pytest.raises(MemoryError),
+    ):
         LimitedProcess(20).call(allocate_and_wait, 100)
+
+
+@pytest.mark.slow
+def test_on_a_system_without_memory_limits_the_parent_measures():
+    in_new_process(check_measuring_on_macos)
 
 
 @pytest.mark.slow
