@@ -46,7 +46,9 @@ def decoded(data: bytes, file: str) -> str:
 
 def remember_source(path: str, text: str) -> None:
     """Cache the source so that `inspect` finds it even if the file changes. Both engines read the source of rules."""
-    linecache.cache[path] = (len(text), None, [line + "\n" for line in text.split("\n")], path)
+    # These are the lines that `linecache` reads from a file. With other lines, the file would seem to have been edited.
+    lines = [line + "\n" for line in text.removesuffix("\n").split("\n")]
+    linecache.cache[path] = (len(text), None, lines, path)
 
 
 class Folder(Importer):

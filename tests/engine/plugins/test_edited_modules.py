@@ -54,6 +54,14 @@ def test_an_edit_without_a_reload_warns_and_is_neither_hashed_nor_stored(tmp_pat
     assert run(registry.protocol("mine")).report["counters"] == counters
 
 
+@pytest.mark.parametrize("end", ["", "\n", "\n\n"])
+def test_a_module_does_not_count_as_edited_after_its_file_is_registered_too(tmp_path, recwarn, end):
+    with imported(write(tmp_path, FILES | {"mine.py": FILES["mine.py"].rstrip() + end})) as cls:
+        before = swept(cls)
+        registry.register(tmp_path / "mine.py")
+        assert (swept(cls), recwarn.list) == (before, [])
+
+
 def test_the_stored_source_has_the_constants_that_are_used_with_their_values(tmp_path):
     with imported(write(tmp_path, FILES)) as cls:
         write(tmp_path, FILES, ("costs.py", "GAIN = 1", "GAIN = 2222"), ("mine.py", "STEP = 3", "STEP = 44"))
