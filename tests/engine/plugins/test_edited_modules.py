@@ -57,9 +57,11 @@ def test_an_edit_without_a_reload_warns_and_is_neither_hashed_nor_stored(tmp_pat
 @pytest.mark.parametrize("end", ["", "\n", "\n\n"])
 def test_a_module_does_not_count_as_edited_after_its_file_is_registered_too(tmp_path, recwarn, end):
     with imported(write(tmp_path, FILES | {"mine.py": FILES["mine.py"].rstrip() + end})) as cls:
-        before = swept(cls)
+        digest, stored = swept(cls)
         registry.register(tmp_path / "mine.py")
-        assert (swept(cls), recwarn.list) == (before, [])
+        new_digest, new = swept(cls)
+    # The bytes of the pickle are not compared, because they depend on which equal strings are the same object.
+    assert (new_digest, new["sources"], recwarn.list) == (digest, stored["sources"], [])
 
 
 def test_the_stored_source_has_the_constants_that_are_used_with_their_values(tmp_path):
