@@ -257,6 +257,13 @@ def test_the_scenarios_for_the_trace_recount_cover_every_radio_load_and_delivery
     assert found["uncertain_hops"] < found["delivered"] / 100
 
 
+@pytest.mark.long
+def test_the_trace_recount_is_certain_of_the_hops_in_99_percent_of_the_deliveries_of_all_cases():
+    cases = product(PUBLISHERS, RADIOS, ("light", "heavy"), (False, True))
+    found = sum(map(compare_case, cases), Counter())
+    assert found["uncertain_hops"] < found["delivered"] / 100
+
+
 @pytest.mark.slow
 def test_reported_duplicates_match_an_independent_recount_of_the_trace():
     document = scenario_of("flooding", "ideal", "light", False)
