@@ -1,7 +1,7 @@
 """Implements `ringcast bench live`: measure how quickly a session on a large network responds to its viewer.
 
-PSVR runs on a grid, with up to ten subscribers and a publication every five seconds. The clock skips idle time, so all times are
-CPU times of the server. The benchmark fails if a plain run of the session's document has another digest.
+PSVR runs on a grid, with up to ten subscribers and a publication every five seconds. The clock skips idle time, so all
+times are CPU times of the server. The benchmark fails if a plain run of the session's document has another digest.
 """
 
 import argparse
