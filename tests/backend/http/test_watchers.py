@@ -145,7 +145,8 @@ def test_nothing_that_a_watcher_sends_moves_a_run_in_the_middle_of_an_instant(se
     with server.viewer(session, owner=False) as watcher:
         for type, fields in messages.items():
             watcher.send(type=type, **fields)
-        watcher.until("previewed")
+        # Previews have a queue of their own, so the answers can come in any order.
+        watcher.until(lambda _: bool(watcher.all("previewed")) and len(watcher.all("error")) >= 2)
         assert [error["path"] for error in watcher.all("error")] == ["type", "vote.poll"]
     assert state() == before
 
