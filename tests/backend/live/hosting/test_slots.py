@@ -59,7 +59,8 @@ def hall(own_server):
     with ExitStack() as tabs:
 
         def start(places, *addresses):
-            server = own_server(max_sessions=places)
+            # After the usual five seconds, an unwatched session would yield its slot in the middle of a test.
+            server = own_server(max_sessions=places, pause_s=3600)
             browsers = [Browser(server, tabs, address) for address in addresses]
             return server.server.state.session_host, *browsers
 
