@@ -16,7 +16,7 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 from engine.registry import protocol, protocols
-from engine.scenario.automatic.traffic import rate_per_s
+from engine.scenario.automatic.rate import rate_per_s
 from engine.scenario.proposal import (
     MEAN_DEGREE,
     NODES,

@@ -10,7 +10,8 @@ from engine.core.warning_kinds import PROTOCOL, RunWarning, WarningKind
 from engine.documents.wording import enumerated
 from engine.run.setup.setup import Setup
 from engine.scenario.automatic.parameters import timers
-from engine.scenario.automatic.traffic import start_up_s, usual_rate_per_s
+from engine.scenario.automatic.rate import usual_rate_per_s
+from engine.scenario.automatic.traffic import start_up_s
 from engine.scenario.scenario import as_document
 
 

@@ -7,7 +7,7 @@ from functools import partial
 from engine.core.errors import ScenarioError
 from engine.documents.written import written
 from engine.networks.network import Network
-from engine.scenario.automatic.traffic import rate_per_s
+from engine.scenario.automatic.rate import rate_per_s
 from engine.scenario.scenario import Scenario, Variant
 
 RATE = "workload.rate_per_s"

@@ -5,7 +5,6 @@ Times are counted in *periods*: the automatic hello period of the built-in proto
 """
 
 from collections.abc import Callable, Iterator
-from itertools import count
 from math import ceil
 from typing import Any, cast
 
@@ -22,21 +21,14 @@ from engine.documents.written import with_automatic, written
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network, central_node, depths
-from engine.networks.node_choice import ShareOfNodes
-from engine.networks.random_networks import Geometric
 from engine.radios.radio import Radio
-from engine.radios.shared_medium import SharedMedium
 from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import accepting_periods, thresholds
+from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.workload import Workload
 
-RATE_PER_S = 0.1
-SLEEPING_RATE_PER_S = 0.05
-"""A broadcast of a sleeping radio lasts a whole wake-up interval."""
-MOST_LOAD, NEIGHBOURS = 0.2, 10
-"""Flooding all publications may take this share of the air time around a node with this many neighbours."""
 PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
 FEWEST_PUBLICATIONS = 5
@@ -178,30 +170,3 @@ def _including(event: Command, radio: Radio) -> int:
     if not (event.disturbs or lasts_s) or isinstance(event, Request):
         return ceil(event.t + _span_s(radio) / 3)
     return ceil(event.t + lasts_s + HEALING_PERIODS * radio.protocol_hints.period_factor)
-
-
-def usual_rate_per_s(radio: Radio) -> float:
-    """Return how often each of a few publishers publishes on this radio."""
-    return SLEEPING_RATE_PER_S if radio.sleeps else RATE_PER_S / radio.hop_scale
-
-
-def rate_per_s(scenario: Scenario, network: Callable[[], Network]) -> float:
-    """Return the radio's usual rate, or a lower round rate if that many publishers would overload the channel."""
-    radio, usual = scenario.radio, usual_rate_per_s(scenario.radio)
-    if scenario.workload is None or not isinstance(radio, SharedMedium):
-        return usual
-    publishers = _publishers(scenario, scenario.workload, network) or 1
-    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
-    most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers)
-    rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
-    return usual if usual <= most else next(rate for rate in rates if rate <= most)
-
-
-def _publishers(scenario: Scenario, workload: Workload, network: Callable[[], Network]) -> int:
-    """Count the publishers. The network is avoided where possible, because a sweep is checked at many points."""
-    choice, topology = workload.publishers, scenario.topology
-    if isinstance(choice, int):
-        return choice
-    if isinstance(choice, ShareOfNodes) and isinstance(topology, Geometric) and scenario.clients is None:
-        return choice.count(topology.count)
-    return len(workload.chosen_nodes(network(), 0)["publishers"])
