@@ -11,7 +11,7 @@ from engine.documents.wording import enumerated
 from engine.run.setup.setup import Setup
 from engine.scenario.automatic.parameters import timers
 from engine.scenario.automatic.rate import usual_rate_per_s
-from engine.scenario.automatic.traffic import start_up_s
+from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import as_document
 
 

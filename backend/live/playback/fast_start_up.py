@@ -17,7 +17,7 @@ from engine.documents.written import written
 from engine.run.measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
 from engine.run.setup.setup import Setup
-from engine.scenario.automatic.traffic import start_up_s
+from engine.scenario.automatic.start_up import start_up_s
 
 SETTLE_S = 60.0
 """The longest wait for correct layers on the ideal radio, in virtual seconds."""

@@ -11,7 +11,7 @@ from engine.documents.written import written
 from engine.radios.own_mesh import CANNOT_GROW, uses_signals
 from engine.registry import protocol
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import start_up_s
+from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import Scenario, Variant
 
 MAX_TEXT = 300

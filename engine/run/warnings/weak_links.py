@@ -13,7 +13,7 @@ from engine.run.setup.setup import Setup
 from engine.run.warnings.radio_fit import counted_partitions
 from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import STEPS, accepting_periods, select_links
-from engine.scenario.automatic.traffic import start_up_s
+from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.link_survey import HOPELESS, LUCK, radio_partitions
 from engine.scenario.scenario import Settled
 

@@ -14,18 +14,15 @@ from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
 from engine.commands.storm import Storm, follows_traffic
 from engine.commands.subscribe import Subscribe
-from engine.core.declare import Role
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit
-from engine.networks.network import Network, central_node, depths
+from engine.networks.network import Network
 from engine.radios.radio import Radio
-from engine.scenario.automatic.control_load import period_factor
-from engine.scenario.automatic.link_selection import accepting_periods, thresholds
 from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
-from engine.scenario.link_survey import LinkSurvey
+from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.workload import Workload
 
@@ -33,16 +30,8 @@ PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
 FEWEST_PUBLICATIONS = 5
 """A low written rate lengthens the run to this many publications of each publisher."""
-SETTLING_PERIODS, PERIODS_PER_HOP = 30, 1.8
-"""PSVR starts most slowly: it builds its ring hop by hop, and then waits until the leases of earlier rings expire."""
 HEALING_PERIODS = 100
 """In this time the built-in protocols recover from a fault, and their recovery time becomes final."""
-ACCEPTING_FACTOR = 1.5
-"""Imperfect links take longer to be accepted than perfect links."""
-BY_CHANCE_PERIODS = 50
-"""A link at or below the threshold is accepted after a lucky run of hellos. That rarely takes much longer than this."""
-SLEEPING_PERIODS = 70
-"""The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance."""
 
 
 def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
@@ -115,24 +104,6 @@ def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
             problem = f"too early: on this network and radio, protocols are ready and traffic starts at {start_s:,g} s"
             allowed = f"more than {start_s:,g}, or leave it out; or set workload.start_s to publish earlier"
             raise ScenarioError(path, end_s, allowed, problem)
-
-
-def start_up_s(scenario: Scenario, network: Network) -> float:
-    """Return a round time at which the built-in protocols, with their automatic timers, deliver to all subscribers."""
-    radio, periods = scenario.radio, float(SETTLING_PERIODS)
-    period_s = period_factor(radio, network)
-    if scenario.may_have_weak_links and not scenario.mobility.moves:
-        survey = LinkSurvey(network, radio)
-        quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
-        by_chance = BY_CHANCE_PERIODS if quality_in and survey.needs_weak_link(quality_in) else 0
-        by_chance = SLEEPING_PERIODS if quality_in and radio.sleeps else by_chance
-        periods += max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance)
-        network = survey.accepted(quality_in)
-    periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))
-    # Subscriptions that come after the start-up need at most half as long to spread.
-    subscribe_s = scenario.workload.subscribe_s if scenario.workload else 0.0
-    periods = max(periods, subscribe_s / period_s + periods / 2)
-    return min(MAX_TIME_S, 10 * ceil(periods / 10) * period_s)
 
 
 def _duration_s(scenario: Scenario, begin_s: float) -> float:

@@ -13,7 +13,7 @@ from engine.core.warning_kinds import texts
 from engine.registry import BUILT_IN
 from engine.run.batch import results
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import start_up_s
+from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import load_scenario
 from ringcast.cli import main
 from tests.backend.choices.pickers import EXAMPLES, PLAIN, RADIOS, SETTINGS, pickers

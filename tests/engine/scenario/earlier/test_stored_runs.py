@@ -16,7 +16,7 @@ from engine.radios.ieee802154 import FIXED
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import automatic_area, share_link
-from engine.scenario.automatic import link_selection, parameters, rate, traffic
+from engine.scenario.automatic import link_selection, parameters, rate, start_up
 from engine.scenario.earlier import stored_runs
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.earlier.stored_runs import as_simulated_by, document_of_row
@@ -47,7 +47,7 @@ def upgrade(monkeypatch):
     def upgrade(*, rules=True):
         monkeypatch.setattr(stored_runs, "ENGINE_VERSION", "99.0.0")
         if rules:
-            monkeypatch.setattr(traffic, "SETTLING_PERIODS", 5)
+            monkeypatch.setattr(start_up, "SETTLING_PERIODS", 5)
             monkeypatch.setattr(rate, "RATE_PER_S", 0.3)
             monkeypatch.setattr(automatic_area, "WIDEST", 0.65)
             monkeypatch.setattr(link_selection, "MOST_TIMEOUTS", 1e-9)
