@@ -53,6 +53,7 @@ LEASES = (
         "s",
         symbol="δ_S",
         phrase="leases every",
+        renews=True,
     ),
     Param(
         "forget_s",

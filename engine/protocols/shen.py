@@ -270,6 +270,7 @@ PUBSUB = Layer(
             "How often tree neighbours exchange their routing tables.",
             600.0,
             phrase="tables every",
+            renews=True,
         ),
         RECENT_PARAM,
         spare_subs_param("exchange_s"),

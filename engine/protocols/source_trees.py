@@ -356,7 +356,9 @@ TREES = Layer(
             1.0,
             "Pruning period",
             "How often a node sends its parents the channels that are wanted.",
+            600.0,
             phrase="pruning every",
+            renews=True,
         ),
     ),
 )

@@ -23,6 +23,8 @@ from engine.scenario.automatic.link_selection import flooding_timeout
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
+RENEWAL_S = 2.0
+"""All protocols renew or exchange their subscriptions with this period, times the radio's factor."""
 SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
 """These times are timeouts without that role. Each waits for the messages of whichever period the protocol has."""
 OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
@@ -53,7 +55,7 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSur
 def timers(
     spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any], network: Network | None = None
 ) -> dict[str, float]:
-    """Return the times that are longer than their defaults, because of the radio, a dense network or a time in `given`."""
+    """Return the times that differ from their declared defaults, and that `given` omits."""
     # A class does not say which of its times are periods, or for which radio its author has chosen them.
     if not spec.nodes.declares_timers:
         return {}
@@ -65,18 +67,27 @@ def timers(
         for name, p in declared.items()
         if p.kind == "float" and p.default and ((p.unit == "s" and not p.size) or name in hints.factors)
     }
+    shortest = {name: _with_common_renewal(p, times) for name, p in times.items()}
     values = {}
     for name, p in times.items():
         usual = hints.timeout_factor if p.role is Role.TIMEOUT or name in SILENCES else hints.period_factor
-        values[name] = p.default * hints.factors.get(name, usual) * crowding
+        values[name] = shortest[name] * hints.factors.get(name, usual) * crowding
     # A timeout must span as many periods as it does by default, so the omitted one of the two follows the written one.
     for name, p in times.items():
         for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:
             periods = p.default / period.default
             values[name] = max(values[name], periods * _seconds(given, period.name, 0.0))
             values[period.name] = min(values[period.name], _seconds(given, name, inf) / periods)
-    rounded = {name: min(times[name].hi, float(f"{x:.6g}")) for name, x in values.items()}
-    return {name: x for name, x in rounded.items() if name not in given and x > times[name].default}
+    rounded = {
+        name: min(times[name].hi, float(f"{max(x, shortest[name]):.6g}")) for name, x in values.items()
+    }
+    return {name: x for name, x in rounded.items() if name not in given and x != times[name].default}
+
+
+def _with_common_renewal(p: Param, times: Mapping[str, Param]) -> float:
+    """Return a time's default, or what it becomes if subscriptions are renewed every RENEWAL_S."""
+    period = times.get(p.multiple_of, p)
+    return float(p.default * RENEWAL_S / period.default if period.renews else p.default)
 
 
 def _seconds(given: Mapping[str, Any], name: str, otherwise: float) -> float:
