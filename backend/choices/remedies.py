@@ -118,8 +118,6 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
             lacks = "has only channels, no content filters" if spec.services else "has no publications"
             reason = f"{spec.title} {lacks}, so it cannot run with this automatic traffic."
             return Remedy(reason, "without automatic traffic", {"workload": None})
-        case ("duration_s", []) | ("workload", ["end_s"]):
-            return _for_early_end(error, scenario)
         case "workload", ["rate_per_s"] if scenario.compare:
             return _for_unequal_rates(scenario)
         case "events", _:
@@ -187,16 +185,6 @@ def _for_measurement(name: str, scenario: Scenario) -> Remedy:
         phrase = f"in a band of {value / 1000:g} kHz"
     reason = f"The file does not say with which {what} its signals were measured. Enter it under Radio."
     return Remedy(reason, f"with signals measured {phrase}", {"radio": radio | {name: value}})
-
-
-def _for_early_end(error: ScenarioError, scenario: Scenario) -> Remedy:
-    """Return the remedy for a run or a workload that ends before the automatic start of the traffic."""
-    if error.path == "duration_s":
-        reason = f"A duration of {error.value} s is {error.problem}."
-        return Remedy(reason, "with an automatic duration", {"duration_s": None})
-    workload = {name: x for name, x in as_document(scenario)["workload"].items() if name != "end_s"}
-    reason = f"The end of the traffic at {error.value} s is {error.problem}."
-    return Remedy(reason, "with an automatic end of the traffic", {"workload": workload})
 
 
 def _for_unequal_rates(scenario: Scenario) -> Remedy:

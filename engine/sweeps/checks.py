@@ -33,8 +33,6 @@ MAX_BUILT = 9
 """The largest number of points whose runs are set up to look for warnings."""
 _MOST_BUILT_NODES = 2_000
 """The largest total number of nodes in the complete runs that a dry run builds."""
-_MOST_VALIDATED_NODES = 300
-"""The largest network that validation builds, because it runs after every edit in the web UI."""
 NOT_WHOLE = "not a whole number"
 
 
@@ -115,7 +113,6 @@ def check(sweep: Sweep) -> None:
             else:
                 raise _locate(errors[0], axis_index, value_index, axis)
     _check_rates(sweep)
-    _check_ends(sweep)
 
 
 def _check_rates(sweep: Sweep) -> None:
@@ -138,22 +135,6 @@ def _check_rates(sweep: Sweep) -> None:
         check_rates(rivals)
     except ScenarioError as error:
         raise _in_base(error) from None
-
-
-def _check_ends(sweep: Sweep) -> None:
-    """Raise ScenarioError if the first or the last point ends before its automatic start, unless its network is large."""
-    for point in dict.fromkeys((0, sweep.points - 1)):
-        try:
-            scenario = load_scenario(sweep.as_written(point * sweep.repetitions))
-            if scenario.workload is not None and (scenario.duration_s or scenario.workload.end_s):
-                Times(sweep, _MOST_VALIDATED_NODES).of(point, scenario)
-        except ScenarioError as error:
-            if error.path not in ("duration_s", "workload.end_s"):
-                continue  # Such a point becomes rows with the error.
-            for k, (axis, j) in enumerate(zip(sweep.axes, sweep.digits(point), strict=True)):
-                if any(_overlaps(error.path, c.path) for c in axis.columns):
-                    raise _locate(error, k, j, axis) from None
-            raise _in_base(error) from None
 
 
 def _in_base(error: ScenarioError) -> ScenarioError:

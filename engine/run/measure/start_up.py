@@ -1,4 +1,4 @@
-"""Finds deliveries that were missed because written times or periods made the traffic begin before the routes.
+"""Finds deliveries that were missed because written times made the traffic on a slow radio begin before the routes.
 
 It reads only the scenario and the deliveries, and no judge, so that the row of a sweep warns like a single run.
 """
@@ -14,7 +14,7 @@ from engine.run.measure.books import Books
 from engine.run.records.deliveries import made_between
 from engine.run.state import RunState
 from engine.run.warnings.periodic_sends import class_timers
-from engine.run.warnings.weak_links import is_slowed, ready_s
+from engine.scenario.automatic.start_up import start_up_s
 
 FEW_MISSED = 0.05
 """The start-up is harmless if it costs no more than this share of the deliveries."""
@@ -33,12 +33,12 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     """Return a warning if the start-up is long, and notably more deliveries are missed during it than later."""
     scenario = run.scenario
     is_automatic = written(scenario, "warmup_s") is None and scenario.warmup_s > 0
-    if not (is_slowed(run.setup) if is_automatic else scenario.radio.time_scale > 1):
+    if is_automatic or scenario.radio.time_scale == 1:
         return []
     total = books.counts()
     if total["missed"] <= FEW_MISSED * total["expected"] or not has_start_up(run):
         return []
-    end_s = ready_s(run.setup)
+    end_s = start_up_s(scenario, run.setup.first_network)
     # A fault explains the losses after it.
     faults = (x.t for x in run.disturbances() if x.t > 0 and not isinstance(x, Request | ChangeLinks))
     fault_s = next(faults, float("inf"))
@@ -50,7 +50,7 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     times = {"workload.start_s": scenario.workload and written(scenario.workload, "start_s")}
     times["warmup_s"] = written(scenario, "warmup_s")
     remedy = f"Raise {titled('warmup_s')} and publish after it"
-    if times["workload.start_s"] is not None and not is_slowed(run.setup):
+    if times["workload.start_s"] is not None:
         remedy = f"Leave out {enumerated(titled(path) for path, t in times.items() if t is not None)}"
     return WarningKind.WARMUP.of(
         f"The metrics count publications from {books.measured[0].t:,.0f} s on, but with these periods the start-up can "

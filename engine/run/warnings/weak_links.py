@@ -1,6 +1,5 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
-from math import ceil
 from typing import Any
 
 from engine.commands.publish import Publish
@@ -11,7 +10,6 @@ from engine.documents.written import written
 from engine.networks.network import Network
 from engine.run.setup.setup import Setup
 from engine.run.warnings.radio_fit import counted_partitions
-from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import STEPS, accepting_periods, select_links
 from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.link_survey import HOPELESS, LUCK, radio_partitions
@@ -108,41 +106,18 @@ def early_warnings(made: Setup, scenario: Settled) -> list[RunWarning]:
     name = spec.name_of(Role.QUALITY_IN)
     other_remedy = _TURN_OFF if name in made.selected else f"lower {parameter(name)}"
     advice = Advice("protocol", "link_selection" if name in made.selected else name)
-    remedy = f"Publish from {ready_s(made):g} s on"
+    ready_s = start_up_s(scenario, made.first_network)
+    remedy = f"Publish from {ready_s:g} s on"
     if workload and first_s == max(workload.start_s, scenario.warmup_s):
         advice = Advice("traffic", "start_s")
-        if written(workload, "start_s") is not None and not is_slowed(made):
-            remedy = f"Leave out {titled('workload.start_s')} to publish from {ready_s(made):g} s on"
+        if written(workload, "start_s") is not None:
+            remedy = f"Leave out {titled('workload.start_s')} to publish from {ready_s:g} s on"
     return WarningKind.EARLY_PUBLICATIONS.of(
         f"Publications begin at {first_s:g} s, but link selection accepts no link before about {accepted_s:g} s, and "
         f"routes form only afterwards, so early publications may be lost. {remedy}, "
         f"exclude the start from the metrics with {titled('warmup_s')}, or {other_remedy}",
         advice=advice,
     )
-
-
-def _stretch(made: Setup) -> float:
-    """Return the factor, at least 1, by which the longest written hello or beacon period exceeds the automatic period."""
-    timers = {name for layer in made.protocol.layers for name in layer.every.values()}
-    # Long periods, such as those of leases, only repeat what has already spread.
-    short = (p.name for p in made.protocol.all_params() if p.name in timers and p.default <= 1)
-    longest_s = max((made.params[name] for name in short if name in made.scenario.protocol.params), default=0)
-    return float(max(1.0, longest_s / period_factor(made.scenario.radio, made.first_network)))
-
-
-def is_slowed(made: Setup) -> bool:
-    """Return whether written parameters make the protocol start later than the automatic start allows for."""
-    has_threshold = made.protocol.name_of(Role.QUALITY_IN) in made.scenario.protocol.params
-    return _stretch(made) > 1 or (has_threshold and accepting_s(made) > 0)
-
-
-def ready_s(made: Setup) -> float:
-    """Return the automatic start of traffic, postponed for written periods and a written threshold."""
-    has_threshold = made.protocol.name_of(Role.QUALITY_IN) in made.scenario.protocol.params
-    seconds = start_up_s(made.scenario, made.first_network) * _stretch(made) + has_threshold * accepting_s(
-        made
-    )
-    return 10.0 * ceil(seconds / 10)
 
 
 def of_links(made: Setup) -> list[RunWarning]:

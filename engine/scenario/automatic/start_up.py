@@ -1,15 +1,21 @@
 """Estimates when a run is ready for its traffic.
 
 Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
+The estimate is the same for all protocols, unless the scenario writes longer timers or a threshold for links.
 """
 
 from math import ceil
+from typing import Any, TypeGuard
 
-from engine.core.declare import Role
+from engine.core.declare import ProtocolSpec, Role
+from engine.core.ordered_sum import ordered_sum
 from engine.documents.limits import MAX_TIME_S
+from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network, central_node, depths
+from engine.registry import protocols
 from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import accepting_periods, thresholds
+from engine.scenario.automatic.parameters import timers
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -22,20 +28,82 @@ BY_CHANCE_PERIODS = 50
 SLEEPING_PERIODS = 70
 """The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance."""
 
+FEW_ROUNDS, ROUNDS_PER_HOP = 3, 2
+"""A timer takes a few rounds to reach the neighbours. State that spreads hop by hop goes to the centre and back."""
+LEASE_PER_POSITION = "lease_per_position_s"
+"""This parameter lengthens a lease for each position of the virtual ring, which has two positions for each node."""
+
 
 def start_up_s(scenario: Scenario, network: Network) -> float:
-    """Return a round time at which the built-in protocols, with their automatic timers, deliver to all subscribers."""
-    radio, periods = scenario.radio, float(SETTLING_PERIODS)
-    period_s = period_factor(radio, network)
-    if scenario.may_have_weak_links and not scenario.mobility.moves:
-        survey = LinkSurvey(network, radio)
-        quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
-        by_chance = BY_CHANCE_PERIODS if quality_in and survey.needs_weak_link(quality_in) else 0
-        by_chance = SLEEPING_PERIODS if quality_in and radio.sleeps else by_chance
-        periods += max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance)
-        network = survey.accepted(quality_in)
-    periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))
+    """Return a round time at which the scenario's protocol, with its written timers, delivers to all subscribers."""
+    period_s = period_factor(scenario.radio, network)
+    # An unknown protocol or an invalid value is ignored here, because validation follows.
+    spec = protocols().get(scenario.protocol.name) if scenario.protocol.params else None
+    given = {name: x for name, x in scenario.protocol.params.items() if _is_number(x)}
+    measuring, used = _measuring(
+        scenario, network, given.get(spec.name_of(Role.QUALITY_IN)) if spec else None
+    )
+    hops = max(depths(used.adjacency, [central_node(used)]))
+    periods = SETTLING_PERIODS + measuring + PERIODS_PER_HOP * hops
+    if spec is not None and spec.nodes.declares_timers:
+        longer_s = _longer_s(scenario, spec, network, given)
+        rounds = _rounds(spec, measuring, hops)
+        periods += ordered_sum(rounds.get(name, 0.0) * x for name, x in longer_s.items()) / period_s
     # Subscriptions that come after the start-up need at most half as long to spread.
     subscribe_s = scenario.workload.subscribe_s if scenario.workload else 0.0
     periods = max(periods, subscribe_s / period_s + periods / 2)
     return min(MAX_TIME_S, 10 * ceil(periods / 10) * period_s)
+
+
+def _is_number(value: Any) -> TypeGuard[float]:
+    return isinstance(value, int | float) and 0 < value <= MAX_TIME_S
+
+
+def _measuring(scenario: Scenario, network: Network, written_in: float | None) -> tuple[float, Network]:
+    """Return the periods until nodes have accepted their links, and the network of these links."""
+    radio, is_selected = scenario.radio, scenario.may_have_weak_links and not scenario.mobility.moves
+    if not (is_selected or written_in):
+        return 0.0, network
+    survey = LinkSurvey(network, radio)
+    quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0) if is_selected else 0.0
+    quality_in = max(quality_in, written_in or 0.0)
+    is_weak = quality_in and scenario.may_have_weak_links and survey.needs_weak_link(quality_in)
+    by_chance = SLEEPING_PERIODS if quality_in and radio.sleeps else BY_CHANCE_PERIODS if is_weak else 0
+    return max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance), survey.accepted(quality_in)
+
+
+def _longer_s(
+    scenario: Scenario, spec: ProtocolSpec, network: Network, given: dict[str, float]
+) -> dict[str, float]:
+    """Return by how much each time exceeds the value for which the estimate allows anyway."""
+    radio, period_s = scenario.radio, period_factor(scenario.radio, network)
+    declared = {p.name: p for p in spec.all_params() if p.unit == "s" and p.default}
+    automatic = timers(spec, radio, {}, network)
+    following = timers(spec, radio, given, network) if scenario.protocol_defaults == "auto" else {}
+    values = {name: p.default for name, p in declared.items()} | following | given
+    forget = declared.get(spec.name_of(Role.FORGET))
+    if forget is not None and forget.multiple_of in declared:
+        factor = 2 * network.n * given.get(LEASE_PER_POSITION, 0.0) / values[forget.multiple_of]
+        values |= {name: max(1.0, factor) * values[name] for name in (forget.name, forget.multiple_of)}
+    return {
+        name: max(0.0, values[name] - max(max(1.0, p.default) * period_s, automatic.get(name, 0.0)))
+        for name, p in declared.items()
+    }
+
+
+def _rounds(spec: ProtocolSpec, measuring: float, hops: int) -> dict[str, float]:
+    """Return how often each time must pass during the start-up. The layers start one after the other."""
+    rounds: dict[str, float] = {}
+    renewing = {p.name for p in spec.all_params() if p.renews}
+    for layer in spec.layers:
+        # The first timer of a layer sends its periodic message, and further timers only tidy up.
+        for k, name in enumerate(layer.every.values()):
+            spreads = name in renewing or (k == 0 and layer.judge is not None)
+            needed = FEW_ROUNDS + ROUNDS_PER_HOP * hops if spreads else 1.0
+            needed = FEW_ROUNDS + measuring if layer.state is Hood else needed
+            rounds[name] = rounds.get(name, 0.0) + needed
+    # One renewal of a lease crosses the whole network, but wrong routes stay until they are forgotten.
+    for p in spec.all_params():
+        if p.role is Role.FORGET:
+            rounds |= {p.name: 1, p.multiple_of: 1}
+    return rounds

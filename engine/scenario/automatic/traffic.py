@@ -1,20 +1,20 @@
 """Chooses the rate and the start of the traffic, the warm-up and the duration.
 
-The choices depend on the network and the radio, and never on the protocol, so that rivals get the same publications.
+The choices depend on the protocol only through the written timers that `start_up.py` waits for.
 Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
 """
 
 from collections.abc import Callable, Iterator
-from math import ceil
+from math import ceil, floor, inf
 from typing import Any, cast
 
 from engine.commands.command import Command
 from engine.commands.losses import LossBurst
+from engine.commands.note import Note
+from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
 from engine.commands.storm import Storm, follows_traffic
-from engine.commands.subscribe import Subscribe
-from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
 from engine.mobility.trace import Trace
@@ -30,6 +30,8 @@ PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
 FEWEST_PUBLICATIONS = 5
 """A low written rate lengthens the run to this many publications of each publisher."""
+LEAST_SHARE = 0.2
+"""The traffic gets this share of a short written duration, or the time of one publication if that is longer."""
 HEALING_PERIODS = 100
 """In this time the built-in protocols recover from a fault, and their recovery time becomes final."""
 
@@ -37,7 +39,7 @@ HEALING_PERIODS = 100
 def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
     """Return the scenario with all automatic values but the protocol's parameters, and its initial network.
 
-    For `drawn`, see Source.build. Raises ScenarioError, also if the run or its traffic ends before the automatic start.
+    For `drawn`, see Source.build. Raises ScenarioError.
     """
     scenario = scenario.with_radio().with_area()
     network = scenario.network(drawn=drawn)
@@ -46,17 +48,19 @@ def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Networ
     return with_traffic(scenario, lambda: network), network
 
 
-def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
-    """Return the scenario with its automatic times and rate. `network` is called only if these depend on it."""
+def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: float | None = None) -> Settled:
+    """Return the scenario with its automatic times and rate. `network` is called only if these depend on it.
+
+    `ready_s` replaces the run's own start-up, so that it can wait for its rivals.
+    """
     radio, workload = scenario.radio, scenario.workload
     duration_s, warmup_s = written(scenario, "duration_s"), written(scenario, "warmup_s")
     start_s: Any = written(workload, "start_s") if workload else None
     # A slow radio has a warm-up even without traffic, because its start-up would dominate the energy.
     has_warmup = start_s is None and (workload is not None or radio.time_scale > 1)
     if start_s is None and (has_warmup or duration_s is None):
-        start_s = start_up_s(scenario, network())
-        if workload is not None:
-            _check_start(start_s, {"workload.end_s": workload.end_s, "duration_s": duration_s})
+        start_s = start_up_s(scenario, network()) if ready_s is None else ready_s
+        start_s = min(start_s, latest_start_s(scenario))
     if duration_s is None:
         duration_s = _duration_s(scenario, max(start_s, warmup_s or 0.0))
     if warmup_s is None:
@@ -84,9 +88,19 @@ def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
     return scenario.with_event(event)
 
 
+def latest_start_s(scenario: Scenario) -> float:
+    """Return the latest automatic start that leaves the traffic enough time before its written end."""
+    if (workload := scenario.workload) is None:
+        return inf
+    end_s = min(t for t in (written(scenario, "duration_s"), workload.end_s, MAX_TIME_S) if t is not None)
+    # The traffic never needs more than the usual span, so writing an automatic duration does not move the start.
+    needed_s = min(max(LEAST_SHARE * end_s, 1 / usual_rate_per_s(scenario.radio)), _span_s(scenario.radio))
+    return float(max(end_s / 2, floor(end_s - needed_s)))
+
+
 def _ends_warmup(event: Command) -> bool:
-    """Return whether a command is something to measure, so that a run in whose start-up it lies gets no warm-up."""
-    return not (isinstance(event, Subscribe) or follows_traffic(event))
+    """Return whether the warm-up would hide a command's result. Recoveries from faults are measured in it too."""
+    return isinstance(event, Publish)
 
 
 def _subscriber(workload: Workload, network: Network, seed: int) -> int | tuple[str]:
@@ -96,14 +110,6 @@ def _subscriber(workload: Workload, network: Network, seed: int) -> int | tuple[
     if drawn["publishers"] != drawn["subscribers"] or len(nodes) == 1:
         return 1
     return (nodes[(nodes.index(network.ids[drawn["subscribers"][0]]) + 1) % len(nodes)],)
-
-
-def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
-    for path, end_s in ends_s.items():
-        if end_s is not None and end_s <= start_s:
-            problem = f"too early: on this network and radio, protocols are ready and traffic starts at {start_s:,g} s"
-            allowed = f"more than {start_s:,g}, or leave it out; or set workload.start_s to publish earlier"
-            raise ScenarioError(path, end_s, allowed, problem)
 
 
 def _duration_s(scenario: Scenario, begin_s: float) -> float:
@@ -135,7 +141,7 @@ def _span_s(radio: Radio) -> int:
 
 def _including(event: Command, radio: Radio) -> int:
     """Return the duration that includes a command's effect: the recovery from a fault, or a publication's delivery."""
-    if follows_traffic(event):
+    if follows_traffic(event) or isinstance(event, Note):
         return 0
     lasts_s = (event.duration_s or 0.0) if isinstance(event, LossBurst | Storm) else 0.0
     if not (event.disturbs or lasts_s) or isinstance(event, Request):
