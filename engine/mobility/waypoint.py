@@ -11,10 +11,11 @@ from pydantic import Field, model_validator
 
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
-from engine.documents.field_types import FieldType, Metres, Number, Time, invalid
+from engine.documents.field_types import Boolean, FieldType, Metres, Number, Time, invalid
 from engine.documents.variant import Preset
 from engine.documents.written import written
 from engine.mobility.mobility import Leg, Mobility, Point, Step, Ways
+from engine.mobility.steady_state import SteadyState
 from engine.networks.network import Network
 from engine.networks.node_choice import REST, NodeChoice, choose
 
@@ -70,6 +71,11 @@ class Waypoint(Mobility):
     nodes: NodeChoice = Field(
         default=REST, description="the mobile nodes: a count, a share, a list of ids, or an id prefix"
     )
+    steady_start: Boolean | None = Field(
+        default=None,
+        description="mobile nodes start with the positions, speeds and pauses that they have in the long run; "
+        "false: they set off from the network's positions; automatic: true in a random geometric network without clients",
+    )
     step_s: Step = 0.1
 
     @property
@@ -107,9 +113,17 @@ class Waypoint(Mobility):
             raise ScenarioError("mobility.speed_m_per_s", self.speeds[1], allowed, _TOO_FAST)
         return field
 
+    def steady_state(self, corner: Point) -> SteadyState:
+        """Return the long-run behaviour of the nodes in a field that reaches to this corner."""
+        return SteadyState(corner, *self.speeds, self.pause_s)
+
+    def chosen(self, network: Network, seed: int) -> list[int]:
+        """Return the mobile nodes. Raises ScenarioError."""
+        return choose(self.nodes, network, Stream(seed, "walking nodes"), "mobility.nodes")
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the paths. Each node has its own random stream, so adding a node does not change the other paths."""
-        chosen = choose(self.nodes, network, Stream(seed, "walking nodes"), "mobility.nodes")
+        chosen = self.chosen(network, seed)
         corner = (
             self.width_m or self.automatic_field(network)["width_m"],
             self.height_m or self.automatic_field(network)["height_m"],
@@ -120,8 +134,17 @@ class Waypoint(Mobility):
         return Ways(self.step_s, legs, ((0.0, 0.0), corner))
 
     def _legs(self, draw: Stream, x: float, y: float, corner: Point) -> Iterator[Leg]:
-        """Yield the endless path of a node that starts at (x, y): a straight move to a random point, a pause, and so on."""
+        """Yield the endless path of a node: a straight move to a random point, a pause, and so on.
+
+        The path begins at (x, y), unless the start is steady.
+        """
         t, (slowest, fastest) = 0.0, self.speeds
+        if self.steady_start:
+            yield (first := self.steady_state(corner).first_leg(draw))
+            t, x, y = first.end_s, first.to_x, first.to_y
+            if (first.x, first.y) != (x, y):
+                yield Leg.rest(t, t + self.pause_s, x, y)
+                t += self.pause_s
         while True:
             to_x, to_y = draw.uniform() * corner[0], draw.uniform() * corner[1]
             speed = slowest + draw.uniform() * (fastest - slowest)

@@ -75,7 +75,7 @@ class Geometric(Source):
     )
     allow_disconnected: Boolean = Field(
         default=False,
-        description="take the first network drawn; otherwise draw until one is connected, unless nodes are mobile",
+        description="take the first network drawn; otherwise draw until one is connected, unless many nodes are mobile",
     )
     weak_links: Annotated[float, Number(0, 10)] | None = Field(
         default=None,
@@ -147,6 +147,10 @@ class Geometric(Source):
         network = replace(numbered(links, (x, y)), range_m=reach, metric=True)
         if self.weak_links is not None:
             network = with_weak_links(network, self.weak_links, seed)
+        return self.named(network)
+
+    def named(self, network: Network) -> Network:
+        """Return a network of numbered nodes with the ids of the groups, if there are any."""
         if self.groups is None:
             return network
         ids = tuple(f"{name}{k + 1}" for name, size in self.groups.items() for k in range(size))

@@ -14,13 +14,12 @@ from engine.networks.source import Source
 from engine.radios.lora import Modulation
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
+from engine.scenario.mobile_network import connected_if_possible, steady_side_m
 
 GOOD = 0.9
 """Links that deliver this share of their frames should connect the network, so that no route needs a weak link."""
 WIDEST, NARROWEST, STEP = 1.25, 0.6, 0.95
 """The search tries links from the first to the second share of the radio's range, each `STEP` times the previous."""
-MOBILE = 0.9
-"""The share for mobile nodes, whose first positions say nothing about their later links."""
 OF_LINK_LENGTH = {"kind", "mac", "preset", *Modulation._fields}
 """Only these settings of a radio change the links of a regular network, so that another power has the same network."""
 
@@ -39,10 +38,10 @@ def side_of_field(topology: Source, mobility: Mobility) -> float | None:
 
 def area(topology: Source, radio: Radio, seed: int, mobility: Mobility) -> dict[str, float]:
     """Return the omitted field of the topology that sets its size on this radio, with its value. Raises ScenarioError."""
-    if isinstance(topology, Regular) and not written(topology, "link_m") and (link_m := radio.spacing_m):
+    if isinstance(topology, Regular) and not written(topology, "link_m") and radio.spacing_m:
         settings = radio.model_dump(mode="json", include=OF_LINK_LENGTH, exclude_none=True)
         unsized = with_automatic(topology, link_m=None)
-        return {"link_m": link_m if mobility.moves else _link_m(unsized, json.dumps(settings), seed)}
+        return {"link_m": _link_m(unsized, json.dumps(settings), seed)}
     side = side_m(topology, radio, seed, mobility)
     return {"side_m": side} if side else {}
 
@@ -74,12 +73,19 @@ def side_m(topology: Source, radio: Radio, seed: int, mobility: Mobility) -> flo
     The result is None if a side or a field of movement is written, or without `mean_degree` or a radio that has a range.
     Raises: ScenarioError if the network cannot be generated.
     """
-    if not isinstance(topology, Geometric) or topology.mean_degree is None or written(topology, "side_m"):
+    if not isinstance(topology, Geometric) or written(topology, "side_m") or mobility.written_side_m:
         return None
-    if mobility.written_side_m or (range_m := radio.range_m()) is None:
+    return suited_side_m(topology, radio, seed, mobility)
+
+
+def suited_side_m(topology: Geometric, radio: Radio, seed: int, mobility: Mobility) -> float | None:
+    """Return the result of `side_m` as if neither a side nor a field of movement were written."""
+    if topology.mean_degree is None or radio.range_m() is None:
         return None
     if mobility.moves:
-        return topology.side_for(MOBILE * range_m)
+        if side := steady_side_m(topology, radio, seed, mobility):
+            return side
+        topology = connected_if_possible(topology, seed)
     return _search(topology.model_dump_json(exclude_unset=True), radio.model_dump_json(), seed)
 
 

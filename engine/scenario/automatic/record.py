@@ -51,9 +51,9 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     radio, workload, found = scenario.radio, scenario.workload, radio_values(scenario)
     size = automatic_size(scenario.topology, radio, scenario.seed, scenario.mobility)
     found |= {f"topology.{name}": x for name, x in size.items()}
-    for name in ("width_m", "height_m"):
-        if (length := getattr(scenario.mobility, name, None)) and not written(scenario.mobility, name):
-            found[f"mobility.{name}"] = length
+    for name in ("width_m", "height_m", "steady_start"):
+        if (x := getattr(scenario.mobility, name, None)) and not written(scenario.mobility, name):
+            found[f"mobility.{name}"] = x
     if isinstance(topology := scenario.topology, Builtin) and (range_m := topology.automatic_range_m):
         radios = (radio, *(variant.radio or radio for variant in scenario.compare))
         if not all(x.needs_metres for x in radios):  # such a radio makes its own links

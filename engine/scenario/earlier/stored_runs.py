@@ -6,12 +6,14 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.scenario.earlier.defaults import with_old_defaults
-from engine.scenario.earlier.pinned import without_link_selection
+from engine.scenario.earlier.movement import with_first_positions
+from engine.scenario.earlier.pinned import part_of, without_link_selection
 from engine.scenario.earlier.recorded import with_recorded_values
 from engine.scenario.earlier.versions import is_before
 from engine.scenario.scenario import Scenario
 
 SELECTS_LINKS_SINCE, CHOOSES_SETTINGS_SINCE = "2.3", "3.0"
+STARTS_STEADY_SINCE = "3.1"
 
 
 def as_simulated_by(
@@ -22,9 +24,14 @@ def as_simulated_by(
     `automatic` has the values that this version has recorded, if any. The argument `document` is not changed. It may be
     invalid, and then its loader reports the error.
     """
+    if is_before(engine, STARTS_STEADY_SINCE):
+        document = with_first_positions(document)
     if is_before(engine, CHOOSES_SETTINGS_SINCE):
         document = with_old_defaults(document)
-        return without_link_selection(document) if is_before(engine, SELECTS_LINKS_SINCE) else document
+        # Later versions selected links unless a node was mobile. With declared defaults, today's choice is theirs.
+        is_static = part_of(document, "mobility").get("kind", "static") == "static"
+        selects_links = is_static and not is_before(engine, SELECTS_LINKS_SINCE)
+        return document if selects_links else without_link_selection(document)
     if engine == ENGINE_VERSION or automatic is None:
         return document
     return with_recorded_values(document, automatic)
@@ -41,11 +48,9 @@ def document_of_row(
 
 def correction_note(engine: str, scenario: Scenario) -> str:
     """Return sentences that explain why a run of the engine version `engine` now gives other results, or ""."""
-    may_select = scenario.link_selection == "auto" and scenario.may_have_weak_links
-    if not (engine.startswith("2.3.") and may_select and scenario.mobility.moves):
+    if not (engine.startswith("2.3.") and scenario.may_have_weak_links and scenario.mobility.moves):
         return ""
     return (
-        "That engine selected links automatically if up to a quarter of the nodes were mobile, which lost "
-        "publications. Any mobile node now turns the selection off. To get the earlier run, set the parameters that the "
-        "note on link selection lists."
+        "That engine selected links by default if up to a quarter of the nodes were mobile. Its runs with mobile nodes "
+        "are now repeated without link selection."
     )

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.mobility.places import Places
 from engine.scenario.scenario import Scenario, canonical, load_scenario
@@ -96,7 +97,7 @@ def test_a_mobile_network_may_be_disconnected_at_the_start() -> None:
 
 def test_a_scenario_shared_as_a_url_keeps_the_order_of_its_node_groups_and_paths() -> None:
     given = scenario({"kind": "trace", "paths": PATHS})
-    shared = decode(encode(Shared(given, engine="1.0.0"))).scenario
+    shared = decode(encode(Shared(given, engine=ENGINE_VERSION))).scenario
     assert shared.network().ids == ("s1", "s2", "s3", "p1")
     assert canonical(shared) == canonical(given)
 
