@@ -249,7 +249,7 @@ test('automatic values follow later edits, and typed values stay @long', async (
   await test.step('a duration before the start has a remedy', async () => {
     await field('traffic-duration_s').fill('100')
     await expect(panel.getByRole('checkbox', { name: /^Keep publishing/ })).not.toBeChecked()
-    await newRun(page, () => panel.getByRole('button', { name: 'Start with an automatic duration' }).click())
+    await newRun(page, () => panel.getByRole('button', { name: 'Start with automatic times for the traffic' }).click())
     expect(await scenarioOf(page)).toMatchObject({ protocol: { name: 'flooding' }, radio: { kind: 'lora' } })
     expect(await scenarioOf(page)).not.toHaveProperty('protocol.params.hello_s')
   })

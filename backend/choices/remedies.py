@@ -118,6 +118,9 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
             lacks = "has only channels, no content filters" if spec.services else "has no publications"
             reason = f"{spec.title} {lacks}, so it cannot run with this automatic traffic."
             return Remedy(reason, "without automatic traffic", {"workload": None})
+        case "duration_s", []:
+            reason = "The trace is longer than any run can be."
+            return Remedy(reason, "with the first day of the trace", {"duration_s": 24 * 3600})
         case "workload", ["rate_per_s"] if scenario.compare:
             return _for_unequal_rates(scenario)
         case "events", _:

@@ -35,10 +35,7 @@ def start_up_note(made: Setup) -> list[str]:
     scenario = made.scenario
     if scenario.radio.time_scale == 1 or not scenario.warmup_s:
         return []
-    note = f"The run hurries through a start-up of {scenario.warmup_s:,g} s, which the metrics leave out."
-    if scenario.mobility.moves or getattr(scenario.topology, "trace", None):
-        note += " Movement and link traces do not wait for its end."
-    return [note]
+    return [f"The run hurries through a start-up of {scenario.warmup_s:,g} s, which the metrics leave out."]
 
 
 def _for_timers(made: Setup) -> Remedy | None:

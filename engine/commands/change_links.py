@@ -52,9 +52,11 @@ class ChangeLinks(Command):
         simulation.set_ratios(ratios)
 
 
-def changes_of(network: Network) -> Iterator[ChangeLinks]:
+def changes_of(network: Network, delay_s: float = 0.0) -> Iterator[ChangeLinks]:
     """Yield one command for each time after the start at which the network's trace changes links, in order of time."""
     ids = network.ids
     for t, changes in groupby(network.changes, key=attrgetter("t")):
-        if 0 < t <= MAX_TIME_S:
-            yield ChangeLinks.at(t, ratios=tuple((ids[c.a], ids[c.b], c.there, c.back) for c in changes))
+        if 0 < t <= MAX_TIME_S - delay_s:
+            yield ChangeLinks.at(
+                t + delay_s, ratios=tuple((ids[c.a], ids[c.b], c.there, c.back) for c in changes)
+            )

@@ -51,6 +51,14 @@ class Trace(Mobility):
         legs = (leg for stops in self.paths.values() for leg in pairwise(stops))
         return min(((b if self.jumps else a)[0] for a, b in legs if a[1:] != b[1:]), default=inf)
 
+    def moves_s(self) -> Iterator[float]:
+        """Yield the beginning and the end of each move, including the way to a first waypoint after 0 s."""
+        for stops in self.paths.values():
+            moves = [(a[0], b[0]) for a, b in pairwise(stops) if a[1:] != b[1:]]
+            for begin_s, end_s in [(0.0, stops[0][0]), *moves]:
+                if end_s > 0:
+                    yield from (end_s,) if self.jumps else (begin_s, end_s)
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the given paths. Raises ScenarioError for an unknown node or a step back in time."""
         legs = {}
@@ -68,6 +76,18 @@ class Trace(Mobility):
         stops_x, stops_y = zip(*((x, y) for stops in self.paths.values() for _, x, y in stops), strict=True)
         x, y = (*network.x, *stops_x), (*network.y, *stops_y)
         return Ways(self.step_s, legs, ((min(x), min(y)), (max(x), max(y))))
+
+
+def delayed(ways: Ways, delay_s: float) -> Ways:
+    """Return the paths on which each node first rests for `delay_s` where it is at 0 s."""
+
+    def later(legs: Iterator[Leg]) -> Iterator[Leg]:
+        for leg in legs:
+            if leg.begin_s == 0 < leg.end_s:
+                yield Leg.rest(0.0, delay_s, leg.x, leg.y)
+            yield leg._replace(begin_s=leg.begin_s + delay_s, end_s=leg.end_s + delay_s) if leg.end_s else leg
+
+    return ways._replace(legs={v: later(legs) for v, legs in ways.legs.items()})
 
 
 def _legs(stops: Sequence[Stop], x: float, y: float, jumps: bool) -> Iterator[Leg]:

@@ -67,6 +67,11 @@ class LinkTrace(Part):
         times = (change[0] for history in self.ratios for change in history if change[0] > self.start_s)
         return (min(times, default=inf) - self.start_s) / self.speed if self.speed else inf
 
+    def last_change_s(self) -> float:
+        """Return the second of the run at which the last link changes after the start, or infinity."""
+        last_s = max((history[-1][0] for history in self.ratios if history), default=0.0)
+        return (last_s - self.start_s) / self.speed if self.speed and last_s > self.start_s else inf
+
     def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:
         """Return the changes, with their times converted to seconds of the run. `links` and `ids` are the topology's."""
         link_changes, index = [], {node: v for v, node in enumerate(ids)}

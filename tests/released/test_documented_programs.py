@@ -17,7 +17,18 @@ from tests.released.support import HERE, MODEL_CORRECTIONS, case, frozen
 
 PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("3.0.0/programs/*.py.txt"))
 COMMANDS = frozen("3.0.0", "programs/commands.json")
-UPGRADES = {}
+UPGRADES = {
+    "python_automatic": (
+        """try:
+    ringcast.run(**scenario, duration_s=10)
+except ringcast.ScenarioError as error:
+    assert error.path == "duration_s"
+else:
+    raise AssertionError("a run that ends before its automatic start was accepted")
+""",
+        'assert any("duration_s" in text for text in ringcast.run(**scenario, duration_s=10).report["warnings"])',
+    )
+}
 """The changelog's upgrade step for each program that `corrections.json` lists, as a replacement in its text."""
 
 

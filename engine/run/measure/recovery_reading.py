@@ -130,7 +130,7 @@ def _only_moves(run: RunState) -> bool:
     if movement is None or movement.stands:
         return False
     if isinstance(mobility, Trace):
-        moved_s = movement.steps * movement.step_s
+        moved_s = movement.steps * movement.step_s - run.scenario.trace_delay_s
         if all(path[-1][0] <= moved_s for path in mobility.paths.values()):
             return False
     return all(r.kind != "fault" or r.caused_by.keys() <= _MOBILITY for r in run.recoveries.all)

@@ -43,7 +43,7 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
     check_variants(scenario, scenario.compare, network)
     if spec.has_far_messages:
         network = network.without_access_links()
-    survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
+    survey = LinkSurvey(network, scenario.radio, max(0.0, scenario.duration_s - scenario.trace_delay_s))
     automatic = automatic_parameters(scenario, spec, survey)
     values = _parameters(spec, scenario, network, automatic)
     subscriptions = most_subscriptions(spec, values, network, scenario)

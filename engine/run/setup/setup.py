@@ -50,7 +50,7 @@ class Setup:
         scenario, network, self.survey, values, automatic, subscriptions = checked(document, drawn=drawn)
         self.scenario = scenario
         self.protocol = spec = protocol(scenario.protocol.name)
-        ways = scenario.mobility.ways(network, scenario.seed)
+        ways = scenario.ways(network)
         self.selected = select_links(scenario, spec, self.survey, values, len(ways.legs))
         values |= self.selected
         self.automatic_params = automatic | self.selected

@@ -105,7 +105,7 @@ def _latest_movement(
     ) - halted_s  # the paths have a clock of their own, which `halt` stops
     legs = sorted(
         (leg.begin_s, min(leg.end_s, until), v)
-        for v, path in run.scenario.mobility.ways(run.setup.first_network, run.scenario.seed).legs.items()
+        for v, path in run.scenario.ways(run.setup.first_network).legs.items()
         for leg in takewhile(lambda leg: leg.begin_s < until, path)
         if (leg.x, leg.y) != (leg.to_x, leg.to_y)
     )

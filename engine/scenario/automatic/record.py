@@ -69,6 +69,8 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
         and isinstance(workload.subscribers, tuple)
     ):
         found["workload.subscribers"] = list(workload.subscribers)
+    if scenario.trace_delay_s and written(scenario, "trace_delay_s") is None:
+        found["trace_delay_s"] = scenario.trace_delay_s
     omitted = (name for name in ("warmup_s", "duration_s") if written(scenario, name) is None)
     return found | {name: getattr(scenario, name) for name in omitted}
 

@@ -4,7 +4,8 @@ The choices depend on the protocol only through the written timers that `start_u
 Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
+from itertools import count
 from math import ceil, floor, inf
 from typing import Any, cast
 
@@ -15,12 +16,12 @@ from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
 from engine.commands.storm import Storm, follows_traffic
-from engine.documents.limits import MAX_TIME_S
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_EVENTS, MAX_TIME_S
 from engine.documents.written import with_automatic, written
-from engine.mobility.trace import Trace
-from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.radio import Radio
+from engine.scenario.automatic import traces
 from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
 from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import Scenario, Settled
@@ -30,6 +31,8 @@ PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
 FEWEST_PUBLICATIONS = 5
 """A low written rate lengthens the run to this many publications of each publisher."""
+MOST_PUBLICATIONS = MAX_EVENTS // 2
+"""A long trace lowers the automatic rate to this many publications in total."""
 LEAST_SHARE = 0.2
 """The traffic gets this share of a short written duration, or the time of one publication if that is longer."""
 HEALING_PERIODS = 100
@@ -61,19 +64,30 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: fl
     if start_s is None and (has_warmup or duration_s is None):
         start_s = start_up_s(scenario, network()) if ready_s is None else ready_s
         start_s = min(start_s, latest_start_s(scenario))
+    changes, delay_s = traces.changes_of_traces(scenario), written(scenario, "trace_delay_s")
+    if delay_s is None:
+        # Without traffic, the traces wait only for an automatic warm-up.
+        waits = has_warmup and (workload is not None or (warmup_s is None and start_s < (duration_s or inf)))
+        delay_s = traces.delay_s(scenario, changes, start_s) if waits else 0.0
+    trace_end_s = _trace_end_s(changes, delay_s, radio)
     if duration_s is None:
-        duration_s = _duration_s(scenario, max(start_s, warmup_s or 0.0))
+        if changes is not None and changes.last_s > MAX_TIME_S:
+            problem = f"missing: the trace lasts {changes.last_s:,.0f} s, which is longer than any run"
+            allowed = f"up to {MAX_TIME_S:,.0f} s of it; or raise the speed of a link trace"
+            raise ScenarioError("duration_s", "nothing", allowed, problem)
+        duration_s = max(trace_end_s, _duration_s(scenario, max(start_s, warmup_s or 0.0)))
     if warmup_s is None:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
     if workload is not None:
-        rate = written(workload, "rate_per_s") or rate_per_s(scenario, network)
+        if (rate := written(workload, "rate_per_s")) is None:
+            traced_s = min(trace_end_s, duration_s, workload.end_s or inf) - start_s
+            rate = _within_limit(rate_per_s(scenario, network), workload, network, traced_s)
         workload = with_automatic(workload, start_s=start_s, rate_per_s=rate)
         if written(workload, "subscribers") is None:
             workload = with_automatic(workload, subscribers=_subscriber(workload, network(), scenario.seed))
-    return cast(
-        Settled, with_automatic(scenario, workload=workload, duration_s=duration_s, warmup_s=warmup_s)
-    )
+    times = {"duration_s": duration_s, "warmup_s": warmup_s, "trace_delay_s": delay_s}
+    return cast(Settled, with_automatic(scenario, workload=workload, **times))
 
 
 def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
@@ -85,6 +99,9 @@ def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
         scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
     if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
         scenario = with_automatic(scenario, warmup_s=0.0)
+    changes = traces.changes_of_traces(scenario) if scenario.trace_delay_s else None
+    if changes is not None and traces.is_timed_for(changes, event, scenario.trace_delay_s):
+        scenario = scenario.model_copy(update={"trace_delay_s": scenario.trace_delay_s})
     return scenario.with_event(event)
 
 
@@ -116,7 +133,6 @@ def _duration_s(scenario: Scenario, begin_s: float) -> float:
     """Return the end of the measured span that begins at `begin_s`, or a later time that leaves nothing out."""
     radio, workload = scenario.radio, scenario.workload
     ends_s = [begin_s + _span_s(radio)]
-    ends_s += (ceil(t) + _span_s(radio) for t in _first_changes_s(scenario) if t < MAX_TIME_S)
     ends_s += (_including(event, radio) for event in scenario.events)
     if workload is not None:
         ends_s.append(workload.end_s or 0.0)
@@ -125,12 +141,21 @@ def _duration_s(scenario: Scenario, begin_s: float) -> float:
     return float(min(MAX_TIME_S, max(ends_s)))
 
 
-def _first_changes_s(scenario: Scenario) -> Iterator[float]:
-    """Yield the times at which the traces of links and of movements first change the network, which may be infinite."""
-    if isinstance(scenario.topology, Explicit) and scenario.topology.trace:
-        yield scenario.topology.trace.first_change_s()
-    if isinstance(scenario.mobility, Trace):
-        yield scenario.mobility.first_move_s()
+def _trace_end_s(changes: traces.Changes | None, delay_s: float, radio: Radio) -> float:
+    """Return the duration that includes a whole span of the traces, and the deliveries after their last change."""
+    if changes is None:
+        return 0.0
+    end_s = delay_s + max(changes.first_s + _span_s(radio), changes.last_s + _span_s(radio) / 3)
+    return float(ceil(min(MAX_TIME_S, end_s)))
+
+
+def _within_limit(rate: float, workload: Workload, network: Callable[[], Network], traced_s: float) -> float:
+    """Return the rate, or a lower round rate if a trace of this length would need too many publications."""
+    if traced_s <= 0:
+        return rate
+    most = MOST_PUBLICATIONS / traced_s / max(1, len(workload.chosen_nodes(network(), 0)["publishers"]))
+    rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
+    return rate if rate <= most else next(x for x in rates if x <= most)
 
 
 def _span_s(radio: Radio) -> int:

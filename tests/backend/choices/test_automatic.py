@@ -17,6 +17,10 @@ LORA, ASLEEP = {"kind": "lora"}, {"kind": "unit-disk", "mac": "low-power-listeni
 PSVR = {"protocol": {"name": "psvr"}}
 SIGNALS = {"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": [["a", "b"]], "snr": [[0, 0]]}
 
+MONTH = {name: x for name, x in SIGNALS.items() if name != "snr"} | {
+    "trace": {"ratios": [[[100, 0, 0], [3e6, 1, 1]]]}
+}
+
 
 @pytest.mark.slow
 @pytest.mark.parametrize("radio", ["ideal", "log-distance", "lora"])
@@ -46,8 +50,9 @@ def test_an_hour_of_traffic_counts_from_its_start_unless_an_end_is_written(writt
 @pytest.mark.parametrize(
     ("written", "is_refused", "phrase"),
     [
-        ({"duration_s": 30}, True, "with an automatic duration"),
-        ({"workload": {"end_s": 30}}, True, "with an automatic end of the traffic"),
+        ({"radio": LORA, "duration_s": 30}, False, "with automatic times for the traffic"),
+        ({"radio": LORA, "workload": {"end_s": 30}}, False, "with automatic times for the traffic"),
+        ({"topology": MONTH}, True, "with the first day of the trace"),
         ({"topology": {"kind": "star", "n": 30}, "radio": LORA, **PSVR}, True, "with managed flooding"),
         ({"compare": [{"radio": LORA}]}, True, "with a publication every 100 s"),
         ({"topology": SIGNALS, "radio": {"preset": "short-turbo"}}, True, "with signals measured in a band of 250 kHz"),

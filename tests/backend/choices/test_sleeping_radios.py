@@ -77,22 +77,6 @@ def test_a_moderate_load_is_an_overload_only_with_short_periods():
     assert overloads(document("rb"))
 
 
-@pytest.mark.parametrize(("end_s", "warns"), [(1900, True), (2010, False)])
-def test_the_user_learns_that_traces_do_not_wait_for_the_warm_up(end_s, warns):
-    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 10, "y": 0}]
-    pair = {"kind": "explicit", "unit": "m", "nodes": nodes}
-    trace = {"ratios": [[[100 + 2 * end_s, 0, 0]]], "start_s": 100, "speed": 2}
-    paths = {"kind": "trace", "paths": {"b": [[0, 10, 0], [end_s, 50, 0]]}}
-    for change in (
-        {"topology": pair | {"links": [["a", "b"]], "trace": trace}},
-        {"topology": pair | {"range_m": 20}, "mobility": paths},
-    ):
-        asked = document("flooding", HELLOS, 2000) | change | {"workload": None}
-        found = texts(Run(load_scenario(asked)).warnings())
-        assert any(f"trace ends at {end_s:,} s, within the warm-up" in text for text in found) == warns
-        assert any("do not wait" in note for note in propose(asked, "radio", SETTINGS).notes)
-
-
 def test_the_panel_warns_of_short_periods_and_offers_automatic_timers():
     asked = document("flooding", start_s=2000)
     proposal = propose(asked, "protocol", SETTINGS)

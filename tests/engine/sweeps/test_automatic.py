@@ -117,14 +117,10 @@ def test_compared_radios_of_a_scenario_need_the_same_rate():
     assert Run(load_scenario(document | {"compare": [{"radio": WPAN}]})).scenario.workload.rate_per_s == 0.1
 
 
-def test_a_duration_before_the_automatic_start_is_refused_where_it_is_written():
-    for base, axes, path in (
-        ({"duration_s": 20}, [], "base.duration_s"),
-        ({}, [("duration_s", [20, 90])], "axes[0].values[0]"),
-    ):
-        with pytest.raises(ScenarioError, match=r"workload\.start_s") as refusal:
-            sweep_of(base, *axes)
-        assert refusal.value.path == path
+def test_a_duration_before_the_automatic_start_gives_rows_with_a_warning():
+    short, long = rows_of(sweep_of({}, ("duration_s", [20, 90])))
+    assert "warm-up.short-run" in short["warnings_by_kind"]
+    assert long["warnings"] is None
 
 
 def side_of(radio, seed=1):
@@ -198,4 +194,4 @@ def test_checking_a_sweep_builds_few_networks(monkeypatch):
         base, ("topology.n", [12, *range(3_000, 3_050)]), ("protocol.name", ["flooding", "psvr"])
     )
     assert list(checks.of_documents(sweep)) == []
-    assert built == [12, 12]
+    assert built == [12]

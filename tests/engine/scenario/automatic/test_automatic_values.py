@@ -161,15 +161,6 @@ def test_all_protocols_get_the_same_traffic(radio):
     )
 
 
-def test_a_run_that_ends_before_the_automatic_start_is_refused_with_both_remedies():
-    with pytest.raises(ScenarioError) as refusal:
-        started(document(workload=TRAFFIC, duration_s=20))
-    assert refusal.value.path == "duration_s"
-    assert "leave it out" in refusal.value.allowed
-    assert "workload.start_s" in refusal.value.allowed
-    assert started(document(workload=TRAFFIC | {"start_s": 5}, duration_s=20)).scenario.warmup_s == 0
-
-
 @pytest.mark.parametrize("protocol", [name for name, x in BUILT_IN.items() if "publish" in x.services])
 def test_a_link_holds_the_automatic_values_of_every_protocol(protocol):
     roles = {"a": "ROUTER", "b": "CLIENT_MUTE", "c": "CLIENT"}
@@ -207,8 +198,8 @@ def test_the_automatic_duration_includes_a_late_movement():
     assert "the first node moves at 500 s, after the end" in warning
 
 
-@pytest.mark.parametrize(("speed", "duration_s"), [(1, 700), (2, 500), (0, 340)])
-def test_the_automatic_duration_includes_the_first_change_of_a_link(speed, duration_s):
+@pytest.mark.parametrize(("speed", "duration_s"), [(1, 9000), (2, 4550), (0, 340)])
+def test_the_automatic_duration_includes_the_last_change_of_a_link(speed, duration_s):
     trace = {"ratios": [[[0, 1, 1], [500, 0, 0], [9000, 1, 1]]], "start_s": 100, "speed": speed}
     given = document(PAIR | {"trace": trace}, workload={"start_s": 40})
     assert started(given).scenario.duration_s == duration_s

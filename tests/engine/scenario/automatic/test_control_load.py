@@ -6,7 +6,7 @@ from engine.core.errors import ScenarioError
 from engine.registry import BUILT_IN
 from engine.run.simulation.energy import radio_use
 from engine.scenario.automatic.control_load import control_loads
-from tests.engine.scenario.automatic.test_automatic_values import GRID, TRAFFIC, document, finished, started
+from tests.engine.scenario.automatic.test_automatic_values import GRID, TRAFFIC, document, started
 from tests.engine.support import long_unless
 
 TOWN = {"kind": "geometric", "n": 20, "mean_degree": 6}
@@ -59,15 +59,6 @@ def test_the_recorded_times_are_those_of_the_run_if_the_scenario_also_sizes_them
     recorded = {path.split(".")[-1]: x for path, x in run.automatic.items() if path.startswith("protocol.")}
     assert recorded
     assert recorded.items() <= run.params.items()
-
-
-@pytest.mark.slow
-def test_a_written_period_that_outlasts_the_automatic_start_causes_a_warning():
-    given = document(
-        {"kind": "line", "n": 8}, "single-tree", {"hello_s": 20, "beacon_s": 20}, workload=TRAFFIC
-    )
-    (warning,) = finished(given)["warnings"]
-    assert "The metrics may describe the start-up" in warning
 
 
 def test_a_line_is_connected_on_a_fast_preset_unless_its_links_are_written_too_long():

@@ -1,0 +1,40 @@
+"""Chooses how long a trace of links or of movements waits, so that none of its changes falls into the start-up."""
+
+from math import inf
+from typing import NamedTuple
+
+from engine.commands.command import Command
+from engine.commands.publish import Publish
+from engine.mobility.trace import Trace
+from engine.networks.explicit import Explicit
+from engine.scenario.scenario import Scenario
+
+
+class Changes(NamedTuple):
+    """The times of the first and the last change of a scenario's traces, without their delay."""
+
+    first_s: float
+    last_s: float
+
+
+def changes_of_traces(scenario: Scenario) -> Changes | None:
+    """Return when the traces change the network, or None if they never do."""
+    times: list[float] = []
+    if isinstance(scenario.topology, Explicit) and (trace := scenario.topology.trace):
+        times += trace.first_change_s(), trace.last_change_s()
+    if isinstance(scenario.mobility, Trace):
+        times += scenario.mobility.moves_s()
+    times = [t for t in times if t < inf]
+    return Changes(min(times), max(times)) if times else None
+
+
+def delay_s(scenario: Scenario, changes: Changes | None, start_s: float) -> float:
+    """Return the automatic start of the traffic if the traces must wait for it, and otherwise 0."""
+    if changes is None or changes.first_s >= start_s:
+        return 0.0
+    return 0.0 if any(is_timed_for(changes, event, start_s) for event in scenario.events) else start_s
+
+
+def is_timed_for(changes: Changes, event: Command, waiting_s: float) -> bool:
+    """Return whether this is a publication that would meet another network if the traces waited for that long."""
+    return isinstance(event, Publish) and changes.first_s < event.t < changes.last_s + waiting_s
