@@ -25,7 +25,7 @@ def with_old_defaults(document: Document) -> Document:
     """Return a copy of the document that gives the run of version 2.7.0."""
     # A radio is valid only with its MAC. Whether a run used its signals depends on the settings that it had written.
     document = pinned(with_usable_network(from_runs([with_simple_mac(run) for run in runs_of(document)])))
-    return with_omitted(document, _area(document) | _traffic(document))
+    return with_omitted(document, _area(document) | _traffic(document) | {"warmup_s": 0})
 
 
 def with_simple_mac(run: Document) -> Document:
@@ -55,7 +55,7 @@ def _beside_field(document: Document) -> dict[str, Any]:
 def _traffic(document: Document) -> dict[str, Any]:
     radios, workload = radios_of(document), document.get("workload")
     if not isinstance(workload, dict):
-        return {"warmup_s": 0} if any(radio.time_scale > 1 for radio in radios) else {}
+        return {}
     values: dict[str, Any] = {"workload.start_s": _START_S, "workload.subscribers": 1}
     if any(isinstance(radio, SharedMedium) for radio in radios):
         values["workload.rate_per_s"] = _RATE_PER_S

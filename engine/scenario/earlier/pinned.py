@@ -1,7 +1,7 @@
 """Keeps today's rules from choosing settings for a stored run, by writing the values that apply without these rules.
 
-A value is written only where today's choice could differ, so that the opened document stays easy to edit. The document has
-not been validated yet, so any part of it may be missing or have the wrong type.
+Only a few values are written, so that the opened document stays easy to edit. The document has not been validated yet, so
+any part of it may be missing or have the wrong type.
 """
 
 from collections.abc import Mapping
@@ -14,7 +14,7 @@ from engine.networks.source import Source
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.lora import LoRa, Modulation
-from engine.radios.radio import ProtocolHints, Radio
+from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 from engine.scenario.automatic.record import omitted, written_into
 from engine.scenario.automatic_radio import device_settings, radio_for
@@ -22,13 +22,14 @@ from engine.scenario.scenario import load_scenario
 
 Document: TypeAlias = dict[str, Any]
 
-_LORA = {"preset": "long-fast", "tx_dbm": 22, "measured_tx_dbm": 22, "measured_bandwidth_hz": 250_000}
+_LORA = {
+    "preset": "long-fast",
+    "tx_dbm": 22,
+    "measured_tx_dbm": 22,
+    "measured_bandwidth_hz": 250_000,
+    "acks": False,
+}
 """The settings of LoRa that apply without those of a network's device."""
-_WITHOUT_CHOICES = (
-    *("psvr", "psvr2", "ringps", "shen", "single-tree", "source-trees", "flooding", "token-ring"),
-    *("sb", "sf", "brokers", "simple-routing", "phoenix", "mft", "aodv"),
-)
-"""Protocols that have neither a route metric nor roles, and whose names no plug-in can take."""
 
 
 def with_omitted(document: Document, values: Mapping[str, Any]) -> Document:
@@ -82,28 +83,18 @@ def pinned(document: Document) -> Document:
         ideal = {"radio.kind": "ideal"}
         compared = [with_omitted(run, ideal) if run.get("radio") is not None else run for run in compared]
         document = from_runs([with_omitted(own, ideal), *compared])
-    document = from_runs([_without_device(run, topology) for run in runs_of(document)])
-    has_hints = any(radio.protocol_hints != ProtocolHints() for radio in radios_of(document))
-    is_lossy = any(radio.loss for radio in radios_of(document)) or bool(getattr(topology, "trace", None))
-    if has_hints or any(_has_choices(part_of(run, "protocol"), is_lossy) for run in runs_of(document)):
-        document = document | {"protocol_defaults": "declared"}
-    return document
+    document = from_runs([_with_own_lora(run, topology) for run in runs_of(document)])
+    return document | {"protocol_defaults": "declared"}
 
 
-def _without_device(run: Document, topology: Source) -> Document:
+def _with_own_lora(run: Document, topology: Source) -> Document:
+    """Return the document or the compared run with LoRa's own settings, and neither ACKs nor those of a device."""
     for radio in radios_of({"radio": run.get("radio")}):
-        chosen = device_settings(topology, radio) if isinstance(radio, LoRa) else {}
+        chosen = ("acks", *device_settings(topology, radio)) if isinstance(radio, LoRa) else ()
         # A written preset replaces the device's whole modulation.
         names = ("preset" if name in Modulation._fields else name for name in chosen)
         run = with_omitted(run, {f"radio.{name}": _LORA[name] for name in names})
     return run
-
-
-def _has_choices(protocol: Document, is_lossy: bool) -> bool:
-    """Return whether a parameter may be chosen on any radio. A timeout follows a written period, or lossy links."""
-    name, params = protocol.get("name"), part_of(protocol, "params")
-    has_timeout = (is_lossy and name == "flooding") or any(key.endswith("_s") for key in params)
-    return bool(protocol) and (name not in _WITHOUT_CHOICES or has_timeout)
 
 
 def without_link_selection(document: Document) -> Document:

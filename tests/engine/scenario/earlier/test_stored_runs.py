@@ -174,13 +174,14 @@ OLD = LINE | {"duration_s": 60}
         ({"workload": {}}, {"workload": {"start_s": 30, "subscribers": 1}}),
         ({"topology": LOSSY}, {"radio": {"kind": "ideal"}}),
         ({"topology": LOSSY, "radio": {"delay_s": 1}}, {"radio": {"kind": "ideal", "delay_s": 1}}),
-        ({"protocol": {"name": "rb"}}, {"protocol_defaults": "declared"}),
-        ({"protocol": {"name": "a-plug-in"}}, {"protocol_defaults": "declared"}),
-        ({"protocol": {"name": "psvr", "params": {"hello_s": 5}}}, {"protocol_defaults": "declared"}),
-        ({"compare": [{"protocol": {"name": "spine"}}]}, {"protocol_defaults": "declared"}),
+        ({"radio": LORA}, {"topology": LINE["topology"] | {"link_m": 750}, "radio": LORA | {"acks": False}}),
+        ({"radio": {"kind": "measured"}}, {}),
         (
-            {"radio": LORA},
-            {"topology": LINE["topology"] | {"link_m": 750}, "protocol_defaults": "declared", "warmup_s": 0},
+            {
+                "radio": {"kind": "ideal", "loss": 0.1},
+                "mobility": {"kind": "trace", "paths": {"0": [[5, 1, 1]]}},
+            },
+            {"link_selection": "off"},
         ),
         (
             {
@@ -192,16 +193,15 @@ OLD = LINE | {"duration_s": 60}
                 "topology": RANDOM | {"side_m": 1000},
                 "compare": [{"radio": {"kind": "log-distance", "backoffs": 9, "mac": "simple"}}],
                 "workload": {"start_s": 30, "subscribers": 1, "rate_per_s": 0.1, "end_s": 60},
-                "protocol_defaults": "declared",
             },
         ),
     ],
 )
-def test_an_old_document_gets_a_default_only_where_another_value_could_be_chosen(given, added):
+def test_an_old_document_gets_only_the_few_defaults_that_keep_its_run(given, added):
     stored = OLD | given
     text = json.dumps(stored)
     opened = as_simulated_by("2.7.0", stored)
-    assert opened == stored | added
+    assert opened == stored | added | {"protocol_defaults": "declared", "warmup_s": 0}
     assert as_simulated_by("2.7.0", opened) == opened
     assert json.dumps(stored) == text
 
