@@ -17,17 +17,23 @@ from backend import examples
 from backend.lessons.format_rules import FormatRules
 from engine.core.errors import ScenarioError
 from engine.plugins.earlier.names import present_name
+from engine.registry import protocol
 from engine.run.run import Run
 from engine.scenario.automatic.traffic import settled
+from engine.scenario.earlier.rules_3_0.record import record_of
+from engine.scenario.earlier.rules_3_0.times import ends_warmup
 from engine.scenario.earlier.stored_runs import as_simulated_by
-from engine.scenario.scenario import Scenario, in_full
+from engine.scenario.scenario import Scenario, in_full, load_scenario
 
-_FORMAT_7 = FormatRules("format 7")
-_FORMAT_6 = FormatRules("format 6")
+_VERSION_3_0 = "3.0.0"
+_FORMAT_9 = FormatRules("format 9")
+_FORMAT_8 = FormatRules("format 8")
+_FORMAT_7 = FormatRules("format 7", defaults_of=_VERSION_3_0)
+_FORMAT_6 = FormatRules("format 6", defaults_of=_VERSION_3_0)
 # These measures are newer than format 5, so in an existing lesson their names may mean a plug-in's parameters.
 _FORMAT_5 = FormatRules(
     "format 5",
-    chooses_settings=False,
+    defaults_of="2.7.0",
     is_precise=False,
     checks_questions=False,
     yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty"),
@@ -46,9 +52,9 @@ _FORMAT_1 = replace(
     counts_leavers=True,
 )
 
-LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5, "6": _FORMAT_6}
+LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5, "6": _FORMAT_6, "8": _FORMAT_8}
 """The rules of a lesson, by the value of its `Format:` line."""
-EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4, "7": _FORMAT_7}
+EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4, "7": _FORMAT_7, "9": _FORMAT_9}
 """The rules of an exercise, by the value of its `Format:` line."""
 WITHOUT_FORMAT_LINE = _FORMAT_1
 
@@ -63,13 +69,13 @@ def results_key(digest: str) -> str:
 
 def example(rules: FormatRules, name: str) -> dict[str, Any]:
     """Return the scenario that `"example": name` means under these rules. Raises Refusal for an unknown name."""
-    earlier = {} if rules.chooses_settings else _earlier_examples()
+    earlier = _earlier_examples() if rules.defaults_of else {}
     return earlier.get(name) or examples.scenario(name)
 
 
 @cache
 def _earlier_examples() -> dict[str, dict[str, Any]]:
-    """Return the examples of version 2.7.0. The gallery may change, but a lesson's texts describe a particular run."""
+    """Return the examples of 2.7.0 and 3.0.0. The gallery may change, but a lesson's texts describe a particular run."""
     found: dict[str, dict[str, Any]] = json.loads(
         Path(__file__).with_name("earlier_examples.json").read_bytes()
     )
@@ -77,17 +83,35 @@ def _earlier_examples() -> dict[str, dict[str, Any]]:
 
 
 def with_defaults(rules: FormatRules, document: dict[str, Any]) -> dict[str, Any]:
-    """Return a scenario of the file with the defaults that its format had."""
-    return document if rules.chooses_settings else as_simulated_by("2.7.0", document)
+    """Return a scenario of the file with the defaults that its format had. Raises ScenarioError."""
+    if not rules.defaults_of:
+        return document
+    record = record_of(document, protocol) if rules.defaults_of == _VERSION_3_0 else None
+    return as_simulated_by(rules.defaults_of, document, record)
 
 
-def as_hashed(document: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
+def execute(rules: FormatRules, document: Mapping[str, Any], run: Run, command: dict[str, Any]) -> None:
+    """Execute a step's command. `document` is the run's scenario as the file has it. Raises ScenarioError.
+
+    In version 3.0.0, most commands removed an automatic warm-up that had not ended yet.
+    """
+    run.command(command)
+    is_automatic = rules.defaults_of == _VERSION_3_0 and document.get("warmup_s") is None
+    if is_automatic and run.now < run.scenario.warmup_s and ends_warmup(run.scenario.events[-1]):
+        run.scenario = run.scenario.model_copy(update={"warmup_s": 0.0})
+
+
+def as_hashed(rules: FormatRules, document: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
     """Return an exercise's scenario in the form from which every version has computed the key of students' results.
 
     `document` is the scenario as the file has it. The form has all defaults, except those of the newer fields.
     """
     form = in_full(settled(scenario)[0])
-    if form["link_selection"] == "auto":
+    if rules.defaults_of == _VERSION_3_0:
+        # That version left out the automatic parameters, which `with_defaults` has written.
+        own = in_full(load_scenario(dict(document)))
+        form |= {name: own[name] for name in ("protocol", "protocol_defaults", "compare")}
+    if document.get("link_selection") != "off":
         del form["link_selection"]
     for name in ("protocol_defaults", "warmup_s"):
         if not document.get(name):

@@ -65,7 +65,9 @@ class ExerciseFile(LessonFile):
         settings = self._asked()
         try:
             scenario = load_scenario(with_defaults(self.format, settings.scenario))
-            hashed = settings.model_copy(update={"scenario": as_hashed(settings.scenario, scenario)})
+            hashed = settings.model_copy(
+                update={"scenario": as_hashed(self.format, settings.scenario, scenario)}
+            )
             settings.scenario = public_scenario(as_document(scenario))
             self.task = settings.task()
         except ScenarioError as error:
@@ -121,7 +123,7 @@ class ExerciseFile(LessonFile):
         """Read the line above the title, which must name a format of exercises."""
         match = _FORMAT.match(text)
         if match is None:
-            raise self.error(self.line_number, "not the start of an exercise", "`Format: 7`, then `# Title`")
+            raise self.error(self.line_number, "not the start of an exercise", "`Format: 9`, then `# Title`")
         self.format = EXERCISE_FORMATS[match[1]]
 
     def read_heading(self, found: Text) -> None:
@@ -153,7 +155,7 @@ class ExerciseFile(LessonFile):
             self.read_text_line(line)
         elif key in KEYS:
             raise self.error(
-                value.line, f"{self.format.name} has no setting {key}", "`Format: 7` above the title"
+                value.line, f"{self.format.name} has no setting {key}", "`Format: 9` above the title"
             )
         else:
             raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))

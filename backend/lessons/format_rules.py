@@ -23,8 +23,8 @@ class FormatRules:
     """An exercise may have the settings `Leases:`, `Line:`, `Hop:` and `Memory:`."""
     checks_long_routes: bool = True
     """The cases of an exercise include networks of 17 nodes."""
-    chooses_settings: bool = True
-    """Omitted settings get automatic values. Otherwise the defaults and the examples are those of version 2.7.0."""
+    defaults_of: str = ""
+    """The version whose examples and values for omitted settings apply, or "" for the present version."""
     selects_links: bool = True
     """Automatic link selection applies to a scenario that does not set `link_selection`."""
     waits_for_publications: bool = True

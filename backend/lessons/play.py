@@ -147,7 +147,7 @@ class Player:
         while pending := [name for name in names if is_pending(name, now)]:
             problem = f"`{pending[0]}` is not final, because a publication is still on its way"
             if not self._format.waits_for_publications:
-                remedy = "With `Format: 6` above the title, the step waits for it"
+                remedy = "With `Format: 8` above the title, the step waits for it"
                 self.warnings.append(f"{self.file.file}:{until.line}: {problem}. {remedy}.")
                 return
             if now.run.now - now.begin >= MOST_S:
@@ -163,7 +163,8 @@ class Player:
         commands = [timed_command(self.file, line) for line in step.do]
         for text, after_s, command in sorted(commands, key=lambda found: found[1]):
             self._advance(text, run, now.begin + LEAD_S + after_s)
-            self.file.at_line(text, lambda command=command: run.command(command), fields=True)  # type: ignore[misc]
+            execute = partial(earlier.execute, self._format, self.document, run, command)
+            self.file.at_line(text, execute, fields=True)
         self._play_until(step.until, now)
         self._finish(step.until, now, final)
 

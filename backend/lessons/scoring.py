@@ -117,10 +117,13 @@ class Scorer:
         if scenario.events[: len(original.events)] != original.events:
             return False
         run = self._start.run
+        has_same_defaults = scenario.protocol_defaults == original.protocol_defaults
+        if not has_same_defaults and scenario.protocol_defaults == "auto":
+            return False  # it may have other timers
         chosen = {
             name: value
             for name, value in run.setup.automatic_params.items()
-            if (scenario.link_selection if name in run.selected else scenario.protocol_defaults) == "auto"
+            if (scenario.link_selection == "auto" if name in run.selected else has_same_defaults)
         }
         # The scenario may have further parameters, because a live run writes out the sizes of its tables.
         params = run.setup.automatic_params | original.protocol.params

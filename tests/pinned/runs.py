@@ -14,6 +14,8 @@ from pathlib import Path
 
 from engine.registry import protocol, protocols
 from engine.run.run import Run
+from engine.scenario.earlier.rules_3_0.record import record_of
+from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import load_scenario
 
 FOLDER = Path(__file__).with_name("digests")
@@ -24,7 +26,14 @@ RADIOS = {
     "unit-disk": {"kind": "unit-disk"},
     "log-distance": {"kind": "log-distance", "mac": "simple", "tx_dbm": -5.0, "shadowing_db": 1.0},
     # The fastest modulation leaves room for the default periods of all protocols.
-    "lora": {"kind": "lora", "spreading_factor": 7, "bandwidth_hz": 5e5, "tx_dbm": -40, "shadowing_db": 1.0},
+    "lora": {
+        "kind": "lora",
+        "acks": False,
+        "spreading_factor": 7,
+        "bandwidth_hz": 5e5,
+        "tx_dbm": -40,
+        "shadowing_db": 1.0,
+    },
 }
 SLOW_RADIOS = {
     "automatic lora": {"kind": "lora"},
@@ -32,7 +41,7 @@ SLOW_RADIOS = {
     "automatic low-power-listening": {"kind": "log-distance", "mac": "low-power-listening"},
 }
 ON_SLOW_RADIOS = ("psvr", "mpl")
-"""These protocols also run on the slow radios, with an automatic area, automatic timers and automatic traffic."""
+"""These protocols also run on the slow radios, with the area, timers and traffic that version 3.0.0 has chosen."""
 
 # a - b - c
 # |   |   |
@@ -60,13 +69,14 @@ def radios(name):
 def document(name, radio):
     """Return the pinned scenario for this protocol and kind of radio."""
     if radio in SLOW_RADIOS:
-        return {
+        scenario = {
             "version": 1,
             "topology": {"kind": "geometric", "n": 6, "mean_degree": 3},
             "radio": SLOW_RADIOS[radio],
             "protocol": {"name": name},
             "workload": {"publishers": 1, "subscribers": 3},
         }
+        return as_simulated_by("3.0.0", scenario, record_of(scenario, protocol))
     links = {"links": LINKS, "quality": [[0.95, 0.9]] * len(LINKS)}
     return {
         "version": 1,

@@ -7,5 +7,6 @@ before it is validated, because today's defaults may not fit its other settings.
 `stored_runs.py` is the entrance for runs. It writes the values that the storing version has used: those that it has
 recorded (`recorded.py`), or the defaults of the versions before 3.0 (`defaults.py`). `pinned.py` then keeps today's rules
 from choosing anything else. `files.py` is the entrance for the files that users open.
-`signals.py` adapts the networks that today's radios would refuse.
+`signals.py` adapts the networks that today's radios would refuse. `rules_3_0/` computes the record that a lesson of
+version 3.0 lacks.
 """

@@ -59,7 +59,7 @@ def test_exercise_format_3_refuses_the_settings_that_format_4_introduced(setting
     sentence = f"{setting} or so."
     exercise = read_lesson("x.md", old.replace("Line: 24", sentence).encode()).exercise
     assert exercise.summary.endswith(sentence)
-    with pytest.raises(ScenarioError, match="Format: 7"):
+    with pytest.raises(ScenarioError, match="Format: 9"):
         read_lesson("x.md", old.replace("Line: 24", setting).encode())
 
 
