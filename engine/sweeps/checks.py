@@ -13,7 +13,7 @@ from engine.networks.node_count import node_count
 from engine.registry import parameters, protocol
 from engine.run.batch import varied
 from engine.run.run import Run
-from engine.run.setup.checks import checked
+from engine.run.setup.checks import checked, with_timers
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
 from engine.scenario.automatic.rivals import check_rates
@@ -41,7 +41,7 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
     scenario = load_scenario(dict(document))
     spec = protocol(scenario.protocol.name)
     node_params = {p.name for p in spec.all_params() if p.kind == "node" and not p.gives_nodes}
-    params = {name: value for name, value in scenario.protocol.params.items() if name not in node_params}
+    params = {name: value for name, value in with_timers(scenario, spec).items() if name not in node_params}
     # Link selection has one quality threshold for dropping a link and another for accepting it. If only the first is
     # given, it can be checked only by building the network.
     if params.get(spec.name_of(Role.QUALITY_OUT)) and spec.name_of(Role.QUALITY_IN) not in params:

@@ -15,6 +15,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.network import central_node
 from engine.registry import parameters, protocol
 from engine.run.measure.warning_list import as_columns
+from engine.run.setup.checks import with_timers
 from engine.scenario.automatic.parameters import automatic_parameters
 from engine.scenario.automatic.record import automatic_values
 from engine.scenario.automatic.traffic import settled
@@ -106,7 +107,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     scenario, network = settled(scenario)
     check_events(scenario, network)
     spec = protocol(scenario.protocol.name)
-    params = parameters(spec, scenario.protocol.params, network.ids)
+    params = parameters(spec, with_timers(scenario, spec), network.ids)
     root = params.get(spec.name_of(Role.ROOT))
     root_index = network.index_by_id[root] if root else central_node(network)
     scheme, shortcuts = WAYS[spec.name], params.get(spec.name_of(Role.SHORTCUTS), "all-links")

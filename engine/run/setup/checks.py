@@ -13,7 +13,7 @@ from engine.registry import parameters, protocol
 from engine.run.environment.chosen_nodes import with_ids
 from engine.run.environment.inputs import knows_places
 from engine.scenario.automatic.link_selection import select_links
-from engine.scenario.automatic.parameters import automatic_parameters
+from engine.scenario.automatic.parameters import automatic_parameters, timers
 from engine.scenario.automatic.rivals import check_variants
 from engine.scenario.automatic.traffic import settled
 from engine.scenario.link_survey import LinkSurvey
@@ -52,6 +52,12 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
         event.check_radio(scenario.radio, f"events[{k}]")
     check_workload(scenario, spec)
     return Checked(scenario, network, survey, values, automatic, subscriptions)
+
+
+def with_timers(scenario: Scenario, spec: ProtocolSpec) -> dict[str, Any]:
+    """Return the written parameters with the automatic timers that are known without a network, for validation."""
+    given = scenario.protocol.params
+    return given if scenario.protocol_defaults == "declared" else timers(spec, scenario.radio, given) | given
 
 
 def _parameters(
