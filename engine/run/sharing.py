@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 from engine import ENGINE_VERSION
-from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
 from engine.registry import digest_of, lacks_plugin, protocols
 from engine.run.setup.setup import Setup
 from engine.scenario.automatic.record import Automatic, automatic_values, with_compared_runs
-from engine.scenario.automatic.traffic import with_traffic
+from engine.scenario.automatic.shared_times import compared_run
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario
 from engine.scenario.share_link import Shared
 
@@ -22,7 +22,7 @@ def shared(
     as long as building the networks, so pass them if the runs exist.
     """
     if automatic is None:
-        automatic = _automatic(scenario, scenario.events)
+        automatic = _automatic(scenario)
     if compared is None:
         compared = of_compared_runs(scenario)
     known = protocols()
@@ -35,20 +35,25 @@ def shared(
 
 def of_compared_runs(scenario: Scenario) -> list[Automatic]:
     """Return the automatic values of each compared run. This builds their networks."""
+    if not scenario.compare:
+        return []
+    try:
+        main, _ = settled(scenario)
+    except ScenarioError:
+        return [{} for _ in scenario.compare]
     # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
     joins = tuple(event for event in scenario.events if event.do == "add-node")
-    plain = scenario.model_copy(update={"events": joins})
-    return [_automatic(plain.of(variant), scenario.events) for variant in scenario.compare]
+    plain = main.model_copy(update={"events": joins})
+    return [_automatic(compared_run(plain, variant)) for variant in scenario.compare]
 
 
-def _automatic(scenario: Scenario, events: tuple[AnyCommand, ...]) -> Automatic:
-    """Return a run's automatic values, with the times for these events, or no values if it cannot be simulated."""
+def _automatic(scenario: Scenario) -> Automatic:
+    """Return a run's automatic values, or no values if it cannot be simulated."""
     try:
         setup = Setup(scenario, None, drawn=False, judged=False)
     except ScenarioError:
         return {}
-    timed = with_traffic(setup.scenario.model_copy(update={"events": events}), setup.scenario.network)
-    return automatic_values(timed, setup.automatic_params)
+    return automatic_values(setup.scenario, setup.automatic_params)
 
 
 def require_plugins(link: Shared) -> None:

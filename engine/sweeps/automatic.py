@@ -7,9 +7,9 @@ from functools import lru_cache
 from typing import Any, TypeAlias
 
 from engine.sweeps.grid import Sweep
+from engine.sweeps.shared_times import TIMES
 
 AUTOMATIC_COLUMNS = ("point", "seed", "automatic")
-TIMES = ("workload.start_s", "warmup_s", "duration_s")
 MOST_LISTED = 5
 """Of the values of a setting that are not numbers, this many are listed."""
 COMPARED_POINTS, COMPARED_SEEDS = 2_000, 20

@@ -26,7 +26,7 @@ def foreseen_values(sweep: Sweep) -> dict[str, list[Any]]:
             setup = Setup(load_scenario(document), None, drawn=False, judged=False)
             nodes += node_count(document["topology"])
             values = automatic_values(setup.scenario, setup.automatic_params)
-            found.add_values(values | sweep.automatic_area(sweep.run(point * sweep.repetitions)))
+            found.add_values(values | sweep.shared_values(sweep.run(point * sweep.repetitions)))
         if nodes > MOST_NODES:
             break
     return found.as_summary()

@@ -9,7 +9,7 @@ axis changes these.
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from math import prod
 from typing import Any
 
@@ -26,6 +26,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
 from engine.sweeps.goal import SweepGoal
+from engine.sweeps.shared_times import TIMES, SharedTimes
 from engine.sweeps.versions import is_other_engine
 
 PROTOCOL_PATHS = ("protocol", "protocol.name")
@@ -199,23 +200,45 @@ class Sweep:
         return self.first_seed + run % self.repetitions
 
     def run(self, run: int) -> dict[str, Any]:
-        """The fields that a run sets in the base scenario: the point's values, the seed, and perhaps a shared area."""
+        """The fields that a run sets in the base scenario: the point's values, the seed, and the values that it shares."""
+        fields = self._fields_with_area(run)
+        if self.shared_times.may_differ:
+            point, repetition = divmod(run, self.repetitions)
+            fields |= self.shared_times.of(self.digits(point), repetition)
+        return fields
+
+    def _fields_with_area(self, run: int) -> dict[str, Any]:
         fields = self._written_fields(run)
         if self._area_radios and has_automatic_area(document := varied(self.base, fields)):
             fields |= shared_area(document, self._area_radios)
         return fields
 
     def document(self, run: int, engine: str = ENGINE_VERSION) -> dict[str, Any]:
-        """The scenario document of a run. The area that another engine version has chosen is not computed again."""
+        """The scenario document of a run. The values that another engine version has shared are not computed again."""
         return self.as_written(run) if is_other_engine(engine) else varied(self.base, self.run(run))
 
+    def with_area(self, run: int) -> dict[str, Any]:
+        """The scenario document of a run without shared times, which do not affect its network."""
+        return varied(self.base, self._fields_with_area(run))
+
     def as_written(self, run: int) -> dict[str, Any]:
-        """The scenario document of a run without a shared area, which needs a network and is slow to find."""
+        """The scenario document of a run without shared values, which need a network and are slow to find."""
         return varied(self.base, self._written_fields(run))
 
-    def automatic_area(self, fields: Mapping[str, Any]) -> dict[str, float]:
-        """Return the shared area among a run's `fields`. The run takes it for written, but it is automatic in the sweep."""
-        return {path: fields[path] for path in SIZES if path in fields and path not in self.types}
+    def shared_values(self, fields: Mapping[str, Any]) -> dict[str, float]:
+        """Return the shared area and times among a run's `fields`. They are written in the run, but automatic here."""
+        paths = (*SIZES, *TIMES, "trace_delay_s")
+        return {path: fields[path] for path in paths if path in fields and path not in self.types}
+
+    @cached_property
+    def shared_times(self) -> SharedTimes:
+        """The automatic times of the points that differ only in protocol or radio."""
+        return SharedTimes(self.axes, partial(self._at, self.as_written), partial(self._at, self.with_area))
+
+    def _at(
+        self, document: Callable[[int], dict[str, Any]], digits: Sequence[int], repetition: int
+    ) -> dict[str, Any]:
+        return document(self.point_of(digits) * self.repetitions + repetition)
 
     def _written_fields(self, run: int) -> dict[str, Any]:
         return {**self.point(run // self.repetitions), "seed": self.seed(run)}

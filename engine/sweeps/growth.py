@@ -14,6 +14,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps.axes import MAX_VALUES, Axis
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import metrics_of, need_judges
+from engine.sweeps.shared_times import Digits
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,24 @@ class Growth:
         digits = zip(self.indices, self.earlier.digits(old), strict=True)
         new = self.sweep.point_of([indices[j] for indices, j in digits])
         is_same = self.earlier.area_radio(old) == self.sweep.area_radio(new) and self._has_all_metrics(new)
-        return new if is_same else None
+        return new if is_same and self._has_same_times(old, new) else None
+
+    def _has_same_times(self, old: int, new: int) -> bool:
+        """Return whether the old runs of a point keep their times, although a new rival may start later."""
+        before, now = self.earlier.shared_times, self.sweep.shared_times
+        if not (before.may_differ or now.may_differ):
+            return True
+        groups = before.group(self.earlier.digits(old)), now.group(self.sweep.digits(new))
+        if groups not in self._keeps_times:
+            repetitions = range(self.earlier.repetitions)
+            self._keeps_times[groups] = all(
+                before.of(groups[0], k) == now.of(groups[1], k) for k in repetitions
+            )
+        return self._keeps_times[groups]
+
+    @cached_property
+    def _keeps_times(self) -> dict[tuple[Digits, Digits], bool]:
+        return {}
 
     def _has_all_metrics(self, point: int) -> bool:
         """Return whether the old rows of a point are complete, although a new protocol may add default metrics."""

@@ -20,10 +20,11 @@ from engine.run.measure.columns import incomparable
 from engine.run.measure.comparability import DURATION, Rival
 from engine.scenario.automatic.record import written_into
 from engine.scenario.automatic_radio import radio_for, with_kind
-from engine.sweeps.automatic import TIMES, AutomaticTimes
+from engine.sweeps.automatic import AutomaticTimes
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import is_removed
 from engine.sweeps.names import Names
+from engine.sweeps.shared_times import TIMES
 
 _SWITCHING = {"add-node", "leave", "restore-all", "storm"} | {
     c.name() for c in COMMANDS if c.outage and c.outage.of == "nodes"

@@ -35,7 +35,7 @@ class Networks:
         if prod(sizes) > _MOST_NETWORKS:
             return []
         for indices in product(*map(range, sizes)):
-            document = sweep.document(sweep.point_of(indices) * sweep.repetitions)
+            document = sweep.with_area(sweep.point_of(indices) * sweep.repetitions)
             try:
                 scenario = load_scenario(document)
                 if node_count(document["topology"]) > _MOST_NODES:

@@ -28,7 +28,7 @@ class Rows:
         """Return the row of a run. `played` is the simulation's result from `engine.run.batch.play_one`; gaps are null."""
         values = with_ratios(played) | {"engine": ENGINE_VERSION}
         if "automatic" in played:
-            values["automatic"] = dump(played["automatic"] | self.sweep.automatic_area(played)).decode()
+            values["automatic"] = dump(played["automatic"] | self.sweep.shared_values(played)).decode()
         point = run // self.sweep.repetitions
         # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:

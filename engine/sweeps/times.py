@@ -5,9 +5,11 @@ from functools import cache, partial
 from engine.documents.written import with_automatic
 from engine.networks.network import Network
 from engine.networks.node_count import node_count
+from engine.run.batch import varied
 from engine.scenario.automatic.traffic import with_traffic
 from engine.scenario.scenario import Scenario, Settled, load_scenario
 from engine.sweeps.grid import Sweep
+from engine.sweeps.shared_times import Digits
 
 _TIMED_BY = tuple(name for name in Scenario.model_fields if name != "protocol")
 _LEAST_NODES = 50
@@ -24,21 +26,37 @@ class Times:
     def __init__(self, sweep: Sweep, most_nodes: int) -> None:
         self._sweep, self._nodes_left = sweep, most_nodes
         self._settled: dict[int, Settled] = {}
+        self._groups: set[Digits] = set()
 
     def of(self, point: int, scenario: Scenario) -> Settled | None:
         """Return a point's scenario with its automatic times and rate, or None if it is too large. Raises ScenarioError."""
+        # Points that differ only in their protocol are rivals, and so have the same times.
         same = self._sweep.first_with_same(point, *_TIMED_BY)
         if same not in self._settled:
             try:
-                self._settled[same] = with_traffic(scenario, cache(partial(self._network, point)))
+                shared = self._with_shared_times(point, scenario)
+                self._settled[same] = with_traffic(shared, cache(partial(self._network, point)))
             except _TooLarge:
                 return None
         return with_automatic(self._settled[same], protocol=scenario.protocol)
 
-    def _network(self, point: int) -> Network:
-        run = point * self._sweep.repetitions
-        nodes = node_count(self._sweep.as_written(run)["topology"]) or _LEAST_NODES
+    def _with_shared_times(self, point: int, scenario: Scenario) -> Scenario:
+        sweep = self._sweep
+        if not sweep.shared_times.may_differ:
+            return scenario
+        if (group := sweep.shared_times.group(sweep.digits(point))) not in self._groups:
+            self._count_nodes(point)
+            self._groups.add(group)
+        times = sweep.shared_times.of(group, 0)
+        return load_scenario(varied(sweep.as_written(point * sweep.repetitions), times))
+
+    def _count_nodes(self, point: int) -> None:
+        document = self._sweep.as_written(point * self._sweep.repetitions)
+        nodes = node_count(document["topology"]) or _LEAST_NODES
         if nodes > self._nodes_left:
             raise _TooLarge
         self._nodes_left -= nodes
-        return load_scenario(self._sweep.document(run)).network(drawn=False)
+
+    def _network(self, point: int) -> Network:
+        self._count_nodes(point)
+        return load_scenario(self._sweep.with_area(point * self._sweep.repetitions)).network(drawn=False)

@@ -20,6 +20,8 @@ from engine.sweeps.growth import Growth
 from engine.sweeps.rows import Rows
 from spark_batch.executor.chunks import arrow_schema, to_parquet
 
+_OUTDATED = "note: some finished runs will be simulated again, because a new value changes their start, area or metrics\n"
+
 
 def renumbered(table: pa.Table, growth: Growth) -> pa.Table:
     """Convert rows of a smaller sweep to rows of the larger sweep, and leave out those that it must simulate again."""
@@ -73,15 +75,20 @@ class EarlierRows:
         self._folder, self._growths = folder, dict[str, Growth]()
         self._files: list[tuple[int, int, str]] = []  # the first run, the last run and the name
         runs, failed = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
+        has_outdated = False
         for name, data, growth in read_earlier(folder, sweep):
             poll()
             if (table := _decode(data, growth)) is None:
                 sys.stderr.write(f"{name} in {folder} is damaged, and its runs will be simulated again\n")
-            elif table.num_rows:
+                continue
+            has_outdated |= table.num_rows < pq.read_metadata(pa.BufferReader(data)).num_rows
+            if table.num_rows:
                 self._growths[name] = growth
                 self._files.append((pc.min(table["run"]).as_py(), pc.max(table["run"]).as_py(), name))
                 runs.append(table["run"].to_numpy())
                 failed.append(table["run"].filter(table["error"].is_valid()).to_numpy())
+        if has_outdated:
+            sys.stderr.write(_OUTDATED)
         self._runs, self._failed = np.unique(np.concatenate(runs)), np.unique(np.concatenate(failed))
         self._files.sort()
         self._longest = max((last - first for first, last, _ in self._files), default=0)

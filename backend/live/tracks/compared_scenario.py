@@ -2,41 +2,17 @@
 
 import re
 from collections.abc import Callable
-from typing import Any
 
 from engine.commands.note import Note
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
-from engine.documents.written import written
 from engine.radios.own_mesh import CANNOT_GROW, uses_signals
 from engine.registry import protocol
 from engine.run.run import Run
-from engine.scenario.automatic.start_up import start_up_s
-from engine.scenario.scenario import Scenario, Variant
+from engine.scenario.automatic.shared_times import compared_times
+from engine.scenario.scenario import Scenario, Settled, Variant
 
 MAX_TEXT = 300
-IN_SET_UP = "Enter it as the traffic's {} in the set-up, start the run, and compare again"
-
-
-def _ending_with(main: Scenario, compared: Scenario) -> Scenario:
-    """Return the scenario of a run on another radio, with traffic that ends when the main run's traffic ends.
-
-    A late command writes the main run's duration into the document, and that must not change a compared run.
-    Raises ScenarioError if the traffic would end before its automatic start.
-    """
-    end_s = main.duration_s
-    if main.workload is None or end_s is None or written(main, "duration_s") is not None:
-        return compared
-    if written(main.workload, "start_s") is None:
-        start_s = start_up_s(compared, compared.network(drawn=False))
-        if start_s >= end_s:
-            problem = (
-                f"missing: the traffic ends at {end_s:,g} s, "
-                f"but would start only at {start_s:,g} s on the compared radio"
-            )
-            allowed = f"one start for all runs; {start_s:g} suits them all. {IN_SET_UP.format('start')}"
-            raise ScenarioError("workload.start_s", "nothing", allowed, problem)
-    return compared.model_copy(update={"duration_s": end_s})
 
 
 class AdaptedDocument:
@@ -45,7 +21,7 @@ class AdaptedDocument:
     def __init__(self, scenario: Scenario, variant: Variant) -> None:
         """Adapt the main run's scenario. This may build networks, so call it in a worker thread. Raises ScenarioError."""
         self.variant = variant
-        self._base = _ending_with(scenario, scenario.of(variant)) if variant.radio else scenario.of(variant)
+        self._base = scenario.of(variant)
         self._spec = protocol(self._base.protocol.name)
         self._has_signals = uses_signals(self._base.radio, scenario.topology)
         self._notes: dict[
@@ -59,12 +35,17 @@ class AdaptedDocument:
         """
         self._base = self._base.model_copy(update={"protocol": run.sized_document().protocol})
 
-    def of(self, scenario: Scenario) -> Scenario:
+    def of(self, scenario: Settled) -> Scenario:
         """Return the session's scenario with the compared run's protocol and radio, and with its commands adapted."""
-        changes: dict[str, Any] = {"events": tuple(self.command(event) for event in scenario.events)}
-        if duration_s := written(scenario, "duration_s"):  # a late command may have written it
-            changes["duration_s"] = duration_s
-        return self._base.model_copy(update=changes)
+        events = tuple(self.command(event) for event in scenario.events)
+        return self.timed(scenario, self._base.model_copy(update={"events": events}))
+
+    def timed(self, scenario: Settled, own: Scenario) -> Settled:
+        """Return a scenario of the compared run with the times of the session's scenario, which commands may change."""
+        # The runs of a session end together.
+        return (
+            compared_times(scenario, self.variant)._replace(duration_s=scenario.duration_s).written_into(own)
+        )
 
     def command(self, event: AnyCommand) -> AnyCommand:
         """Return the command, or the note that replaces it if the protocol or radio does not support it."""
@@ -86,7 +67,7 @@ class AdaptedDocument:
         self._notes[id(event)] = event, note
         return note
 
-    def playable(self, source: Scenario, play: Callable[[Scenario], Run]) -> Run:
+    def playable(self, source: Settled, play: Callable[[Scenario], Run]) -> Run:
         """Return the run that `play` builds from the adapted scenario, leaving out each command that `play` rejects.
 
         Raises ScenarioError if an error is not about a command.

@@ -7,6 +7,7 @@ meanwhile, so that all tracks are at the same time whenever somebody looks.
 """
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from itertools import zip_longest
 from typing import NamedTuple
 
@@ -17,7 +18,7 @@ from backend.live.timeline.session_start import Start, TrackNumbers
 from backend.live.timeline.snapshot_cache import key_of
 from backend.live.timeline.snapshots import LAST_S
 from backend.live.tracks import size_limits
-from backend.live.tracks.compared_scenario import IN_SET_UP, AdaptedDocument
+from backend.live.tracks.compared_scenario import AdaptedDocument
 from backend.live.tracks.track import Track
 from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
@@ -25,6 +26,8 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.automatic.rivals import check_variants
+from engine.scenario.automatic.shared_times import Times, omits_times, pacing_rivals
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Settled, Variant
 
 
@@ -170,6 +173,7 @@ class Follower:
             return await self._advance(main_run.now)
         event = main_run.scenario.events[applied_count]
         if await self._advance(event.t):
+            run.scenario = self.document.timed(main_run.scenario, run.scenario)
             try:
                 run.take(self.document.command(event))
             except ScenarioError as error:
@@ -190,8 +194,18 @@ def _check_traffic(main_run: Run, variants: Sequence[Variant]) -> None:
     try:
         check_variants(main_run.scenario, variants, main_run.setup.first_network)
     except ScenarioError as error:
-        allowed = f"{error.allowed}. {IN_SET_UP.format('rate')}"
+        allowed = (
+            f"{error.allowed}. Enter it as the traffic's rate in the set-up, start the run, and compare again"
+        )
         raise ScenarioError(error.path, error.value, allowed, error.problem) from None
+
+
+def _would_change_times(scenario: Settled, variants: Sequence[Variant]) -> bool:
+    """Return whether the scenario would get other automatic times with these compared runs. This may build networks."""
+    changed = scenario.model_copy(update={"compare": tuple(variants)})
+    if not (pacing_rivals(scenario) or pacing_rivals(changed)):
+        return False
+    return Times.of(settled(scenario)[0]) != Times.of(settled(changed)[0])
 
 
 class Unavailable(NamedTuple):
@@ -209,6 +223,7 @@ class Comparison:
         self.main, self._numbers = main, numbers
         self.followers: list[Follower] = []
         self._unavailable: dict[int, Unavailable] = {}  # by their index in the document
+        self._writes_times = False  # a change of the compared runs would have changed the automatic times
         self._waiting: list[Callable[[], object]] = []
 
     @property
@@ -269,6 +284,9 @@ class Comparison:
             )
             raise ScenarioError("runs", len(variants), allowed, problem)
         _check_traffic(self.main.present, variants)
+        changes_times = await self.main.shared.load.build(
+            partial(_would_change_times, self.main.present.scenario, [*variants, *unavailable])
+        )
         # Reuse the track of each variant that is already compared. The tracks that remain unmatched end.
         unmatched, followers = list(self.followers), list[Follower]()
         for variant in variants:
@@ -279,6 +297,7 @@ class Comparison:
                 unmatched.remove(existing)
             followers.append(existing or await self._made(variant))
         self.followers = followers
+        self._writes_times |= changes_times
         self._write()
         return [follower.track for follower in unmatched]
 
@@ -312,7 +331,12 @@ class Comparison:
         return runs
 
     def note_in(self, scenario: Settled) -> Settled:
-        """Return the scenario with its field `compare` set to the variants that are compared now."""
+        """Return the scenario with its field `compare` set to the variants that are compared now.
+
+        A run cannot change its times once it exists. They become written values if the variants would change them.
+        """
+        if self._writes_times and omits_times(scenario):
+            scenario = Times.of(scenario).written_into(scenario)
         variants = tuple(variant for _, variant in self._all())
         return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})
 
@@ -321,9 +345,7 @@ class Comparison:
         self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
-        # A run on another radio has the main run's duration as a written value.
-        duration = {"duration_s": self.main.present.scenario.duration_s}
-        records = [duration | follower.track.present.automatic for follower in self.followers]
+        records = [follower.track.present.automatic for follower in self.followers]
         for index in self._unavailable:
             records.insert(index, {})
         self.main.of_compared_runs = records

@@ -18,16 +18,10 @@ from engine.scenario.scenario import Scenario, Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """JSON values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
-_OWN_FIELDS = (
-    "topology.side_m",
-    "topology.link_m",
-    "mobility.width_m",
-    "mobility.height_m",
-    "workload.start_s",
-    "warmup_s",
-    "duration_s",
-)
-"""The further values that depend on the radio. An entry of `compare` holds each under the last name of its path."""
+_OWN_SIZES = ("topology.side_m", "topology.link_m", "mobility.width_m", "mobility.height_m")
+"""The further values that depend on the radio."""
+_OWN_FIELDS = (*_OWN_SIZES, "workload.start_s", "warmup_s", "duration_s")
+"""An entry of `compare` holds each of these under the last name of its path. Only stored records have own times."""
 
 
 def radio_values(scenario: Scenario) -> Automatic:
@@ -80,7 +74,7 @@ def with_compared_runs(
 ) -> Automatic:
     """Return a run's values together with those of its compared runs, which get paths such as `compare.0.radio.mac`.
 
-    A compared run has its own parameters. If it names a radio, it also has that radio's values, and the other values in
+    A compared run has its own parameters. If it names a radio, it also has that radio's values, and the sizes in
     which it differs from the main run. None stands for a value that was chosen only for the main run.
     """
     found = dict(automatic)
@@ -91,7 +85,7 @@ def with_compared_runs(
             if path.startswith(("protocol.", "radio.") if variant.radio else "protocol.")
         }
         if variant.radio and record:
-            own |= {path: record.get(path) for path in _OWN_FIELDS if record.get(path) != automatic.get(path)}
+            own |= {path: record.get(path) for path in _OWN_SIZES if record.get(path) != automatic.get(path)}
         found |= {f"compare.{k}.{path}": x for path, x in own.items()}
     return found
 

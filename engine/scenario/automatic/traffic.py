@@ -5,6 +5,8 @@ Times are counted in *periods*: the automatic hello period of the built-in proto
 """
 
 from collections.abc import Callable
+from contextlib import suppress
+from functools import cache, partial
 from itertools import count
 from math import ceil, floor, inf
 from typing import Any, cast
@@ -23,6 +25,7 @@ from engine.networks.network import Network
 from engine.radios.radio import Radio
 from engine.scenario.automatic import traces
 from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
+from engine.scenario.automatic.shared_times import latest_times, pacing_rivals
 from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.workload import Workload
@@ -42,13 +45,23 @@ HEALING_PERIODS = 100
 def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
     """Return the scenario with all automatic values but the protocol's parameters, and its initial network.
 
-    For `drawn`, see Source.build. Raises ScenarioError.
+    The times also suit the runs in `compare`. For `drawn`, see Source.build. Raises ScenarioError.
     """
     scenario = scenario.with_radio().with_area()
     network = scenario.network(drawn=drawn)
     if field := scenario.automatic_field(network):
         scenario = with_automatic(scenario, mobility=with_automatic(scenario.mobility, **field))
-    return with_traffic(scenario, lambda: network), network
+    alone = [with_traffic(scenario, lambda: network)]
+    for rival in pacing_rivals(scenario):
+        own_network = (
+            (lambda: network) if rival.radio == scenario.radio else partial(rival.network, drawn=False)
+        )
+        with suppress(ScenarioError):  # the rival's own run reports the error
+            alone.append(with_traffic(rival, cache(own_network)))
+    if len(alone) == 1:
+        return alone[0], network
+    times = latest_times(alone)
+    return times.chosen_for(with_traffic(scenario, lambda: network, times.start_s)), network
 
 
 def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: float | None = None) -> Settled:

@@ -236,7 +236,7 @@ export function measuredTimeOf(runs: readonly ComparedFigures[]): string {
   const each = (time: (figures: Figures) => number | null | undefined): string =>
     andList(runs.map(({ title, figures }) => `${secondsText(time(figures) ?? 0)} with ${title}`))
   if (runs.some(({ figures }) => figures.own_start_s))
-    return `The traffic starts at ${each((f) => f.own_start_s)}, so the runs have different publications. To compare the same publications, enter the traffic’s start in the set-up.`
+    return `The traffic starts at ${each((f) => f.own_start_s)}, so the runs have different publications. To compare the same publications, remove the compared runs and add them again.`
   const [warmup, ...others] = new Set(runs.map(({ figures }) => figures.warmup_s ?? 0))
   if (others.length) return `Deliveries and costs count from ${each((f) => f.warmup_s)}.`
   if (!warmup) return ''

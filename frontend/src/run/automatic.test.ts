@@ -1,6 +1,6 @@
 /** Tests how a run's automatic values are read beside its document. */
 import { expect, it } from 'vitest'
-import { filledIn, valuesBelow } from './automatic'
+import { filledIn, startsLater, valuesBelow } from './automatic'
 
 const WRITTEN = { version: 1, topology: { kind: 'line' }, protocol: { name: 'psvr', params: { lease_s: 7 } } }
 const AUTOMATIC = { 'radio.kind': 'lora', 'protocol.params.hello_s': 60, 'protocol.params.lease_s': 600 }
@@ -17,4 +17,10 @@ it('fills in omitted fields, lets written fields win, and leaves the document as
 
 it('lists the values below a path', () => {
   expect(valuesBelow(AUTOMATIC, 'protocol.params')).toEqual({ hello_s: 60, lease_s: 600 })
+})
+
+it('tells whether a rival would delay an automatic start', () => {
+  const [early, late] = [{ 'workload.start_s': 40 }, { 'workload.start_s': 80 }]
+  expect([early, late, {}].map((current) => startsLater(late, current))).toEqual([true, false, false])
+  expect(startsLater({}, early)).toBe(false)
 })

@@ -19,6 +19,10 @@ export const valuesBelow = (values: Automatic, parent: string): Part =>
       .map(([path, value]) => [path.slice(parent.length + 1), value]),
   )
 
+/** Whether both runs have an automatic start of the traffic, and the first one's is later. */
+export const startsLater = (one: Automatic, other: Automatic): boolean =>
+  Number(one['workload.start_s']) > Number(other['workload.start_s'])
+
 function withValue(part: Part, [name = '', ...below]: string[], value: unknown): Part {
   const own = Object.hasOwn(part, name) ? part[name] : undefined
   if (!below.length) return own === undefined ? { ...part, [name]: value } : part

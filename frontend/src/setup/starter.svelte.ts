@@ -1,4 +1,5 @@
 /** Starts the run of a draft, or adds a compared run to it. */
+import { startsLater } from '../run/automatic'
 import { fits } from '../run/commands'
 import { run } from '../run/run.svelte'
 import { withFields } from '../run/scenario'
@@ -138,8 +139,8 @@ export class Starter {
   }
 
   /**
-   * Checks and adds one compared run. The current run continues, unless other changes in the draft set `restarts`.
-   * Returns all compared runs; null: this one was not added.
+   * Checks and adds one compared run. The current run continues, unless other changes in the draft set `restarts`, or
+   * its traffic must wait for the new run. Returns all compared runs; null: this one was not added.
    */
   private async add(rival: Rival, earlier: Variant[], restarts: boolean): Promise<Variant[] | null> {
     const { section, main, variant, fitsPower } = rival
@@ -163,7 +164,8 @@ export class Starter {
       return null
     }
     const duration_s = Math.max(...[verdict, joint].map(({ change }) => Number(change['duration_s'] ?? 0)))
-    if (restarts) await this.open({ ...both, ...(duration_s > 0 && { duration_s }) }, comparedWith(rival))
+    if (restarts || startsLater(verdict.automatic, run.automatic))
+      await this.open({ ...both, ...(duration_s > 0 && { duration_s }) }, comparedWith(rival))
     else {
       const outcome = await session.compare(compare)
       if (!outcome.ok) this.problem = outcome.problem

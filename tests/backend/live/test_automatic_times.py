@@ -7,6 +7,7 @@ from backend.live.timeline import stored_branches
 from backend.live.timeline.branches import Branch, Branches
 from engine.run.measure.live_metrics import compared_metrics
 from engine.run.run import Run
+from engine.scenario.automatic.shared_times import compared_run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.timeline.test_past import ask, play_to, shown
 from tests.backend.support import kind
@@ -23,6 +24,7 @@ START_S, END_S = 40, 340
 PUBLISH = {"do": "publish", "node": "0", "channel": "c1"}
 LATER = {"radio": {"kind": "unit-disk"}}
 """Its periods are longer, so its traffic starts later."""
+LATER_S = 2 * START_S
 
 
 def session_at(server, t, **changes):
@@ -60,14 +62,14 @@ def test_a_publication_in_the_warm_up_counts_in_all_runs_until_it_is_undone(own_
 
 def test_a_command_after_the_end_is_stored_with_the_duration_and_changes_no_compared_run(own_server):
     server = own_server()
-    session = session_at(server, END_S + 20, compare=[LATER])
+    session = session_at(server, 400, compare=[LATER])
     with server.viewer(session) as owner:
         before = counted(server, session)
         assert kind(owner.command(1, do="fail-node", node="1")) == "done"
         run = stored_run(server, session)
-        assert run.scenario.duration_s == END_S
-        compared = Run(run.scenario.of(run.scenario.compare[0]))
-        compared.advance(END_S + 20)
+        assert run.scenario.duration_s == LATER_S + 300
+        compared = Run(compared_run(run.scenario, run.scenario.compare[0]))
+        compared.advance(400)
         assert counted(server, session) == before
         assert server.http.get(f"/api/sessions/{session['id']}.1").json()["digest"] == compared.digest
 
@@ -99,8 +101,8 @@ def test_sizes_that_a_command_writes_are_stored_with_the_session_and_with_its_br
 
 
 def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
-    scenario = load_scenario(PAIR | {"compare": [LATER]})
-    runs = [Run(scenario), Run(scenario.of(scenario.compare[0]))]
+    main = Run(load_scenario(PAIR | {"compare": [LATER | {"start_s": LATER_S, "warmup_s": LATER_S}]}))
+    runs = [main, Run(compared_run(main.scenario, main.scenario.compare[0]))]
     for run in runs:
         run.advance(START_S + 5)
     early, late = compared_metrics(runs)
@@ -112,18 +114,62 @@ def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
     assert "different publications" in early["incomparable"]["missed_while_healing"]["reason"]
 
 
-def test_runs_with_a_written_start_are_paired():
-    scenario = load_scenario(PAIR | {"workload": TRAFFIC | {"start_s": 100}, "compare": [LATER]})
-    first, _ = compared_metrics([Run(scenario), Run(scenario.of(scenario.compare[0]))])
+@pytest.mark.parametrize(
+    "changes",
+    [{"compare": [LATER]}, LATER | {"compare": [{"radio": {"kind": "ideal"}}]}],
+    ids=["rival", "main"],
+)
+def test_compared_runs_share_the_later_start_and_are_paired(changes):
+    main = Run(load_scenario(PAIR | changes))
+    runs = [main, Run(compared_run(main.scenario, main.scenario.compare[0]))]
+    for run in runs:
+        run.advance(run.scenario.duration_s)
+        assert [p.t for p in run.publications] == list(range(LATER_S, LATER_S + 301, 10))
+    assert main.automatic["workload.start_s"] == main.automatic["warmup_s"] == LATER_S
+    first, _ = compared_metrics(runs)
     assert "own_start_s" not in first
     assert not {"bytes", "duplicates"} & first.get("incomparable", {}).keys()
 
 
-def test_a_radio_that_would_start_after_the_end_of_the_traffic_is_not_compared(server):
-    sleeping = {"radio": {"kind": "unit-disk", "mac": "low-power-listening"}}
-    with server.viewer(session_at(server, 0, workload=TRAFFIC | {"rate_per_s": 0.05})) as owner:
-        owner.send(type="compare", ref=1, runs=[sleeping])
-        assert owner.until("error")["path"] == "workload.start_s"
+def test_a_compared_run_waits_for_the_written_lease_of_its_rival():
+    slow = {"protocol": {"name": "psvr", "params": {"lease_s": 120}}}
+    alone, compared = (Run(load_scenario(PAIR | x)).scenario for x in (slow, {"compare": [slow]}))
+    assert compared.workload.start_s == alone.workload.start_s > 120
+    assert (compared.warmup_s, compared.duration_s) == (alone.warmup_s, alone.duration_s)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "start_s"), [([], [LATER], START_S), ([LATER], [], LATER_S)], ids=["added", "removed"]
+)
+def test_a_session_keeps_its_times_when_a_slower_run_comes_or_goes(own_server, before, after, start_s):
+    server = own_server()
+    session = session_at(server, 95, compare=before)
+    url = f"/api/sessions/{session['id']}"
+    with server.viewer(session) as owner:
+        owner.command(1, **PUBLISH)
+        owner.send(type="compare", ref=2, runs=after)
+        owner.until("compared")
+        ask(owner, "undo", 3)  # the other branch was made before the change
+        play_to(owner, 105)
+        delivered = len(range(start_s, 105, 10))
+        assert counted(server, session) == [(start_s, delivered)] * (1 + len(after))
+        main = Run(load_scenario(server.http.get(f"{url}/scenario").json()))
+        assert stored_run(server, session).scenario.workload.start_s == start_s
+        replays = [main, *(Run(compared_run(main.scenario, x)) for x in main.scenario.compare)]
+        for run, suffix in zip(replays, ("", ".1"), strict=False):
+            run.advance(105)
+            assert server.http.get(url + suffix).json()["digest"] == run.digest
+
+
+def test_a_comparison_that_changes_no_time_leaves_the_times_automatic(server):
+    session = session_at(server, 0, **LATER)
+    with server.viewer(session) as owner:
+        owner.send(type="compare", ref=1, runs=[{"radio": {"kind": "ideal"}}])
+        owner.until("compared")
+        document = server.http.get(f"/api/sessions/{session['id']}/scenario").json()
+        assert counted(server, session) == [(LATER_S, 0)] * 2
+    assert document["workload"] == TRAFFIC
+    assert not {"warmup_s", "duration_s"} & document.keys()
 
 
 def test_viewers_get_a_compared_run_without_its_automatic_values(server):

@@ -1,0 +1,113 @@
+"""Gives compared runs the same automatic start, warm-up and duration, and with them the same publications."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple, cast
+
+from engine.documents.limits import MAX_TIME_S
+from engine.documents.written import with_automatic, written
+from engine.scenario.scenario import Scenario, Settled, Variant
+
+_OF_VARIANTS = ("start_s", "warmup_s", "duration_s")
+"""An entry of `compare` may have these times of its own, as in a link of version 3.0."""
+
+
+class Times(NamedTuple):
+    """The times of a run in seconds. `start_s` is None without a workload."""
+
+    start_s: float | None
+    warmup_s: float
+    duration_s: float
+    trace_delay_s: float
+
+    @staticmethod
+    def of(scenario: Settled) -> Times:
+        """Return a run's written or automatic times."""
+        start_s = scenario.workload.start_s if scenario.workload else None
+        return Times(start_s, scenario.warmup_s, scenario.duration_s, scenario.trace_delay_s)
+
+    @property
+    def begin_s(self) -> float:
+        """When both the traffic and the measurement have begun."""
+        return max(self.start_s or 0.0, self.warmup_s)
+
+    @property
+    def _top_level(self) -> dict[str, float]:
+        """The fields of the scenario itself. Once the start is written, an omitted delay of traces is 0."""
+        delay = {"trace_delay_s": self.trace_delay_s} if self.trace_delay_s else {}
+        return {"warmup_s": self.warmup_s, "duration_s": self.duration_s, **delay}
+
+    def omitted_by(self, scenario: Scenario) -> dict[str, float]:
+        """Return those of the times that a scenario omits, by their paths."""
+        found = {name: x for name, x in self._top_level.items() if written(scenario, name) is None}
+        if self.start_s is not None and scenario.workload and written(scenario.workload, "start_s") is None:
+            found["workload.start_s"] = self.start_s
+        return found
+
+    def chosen_for(self, scenario: Settled) -> Settled:
+        """Return the scenario with these times, which count as automatic where it omits them."""
+        workload = scenario.workload and with_automatic(scenario.workload, start_s=self.start_s)
+        return with_automatic(scenario, workload=workload, **self._top_level)
+
+    def written_into(self, scenario: Scenario) -> Settled:
+        """Return the scenario with these times as written values."""
+        changes: dict[str, Any] = dict(self._top_level)
+        if scenario.workload is not None:
+            changes["workload"] = scenario.workload.model_copy(update={"start_s": self.start_s})
+        return cast(Settled, scenario.model_copy(update=changes))
+
+
+def latest_times(rivals: Sequence[Settled]) -> Times:
+    """Return the times of the rival that is ready last, with a duration that shortens no measurement.
+
+    Each rival has the times that it would get alone. All rivals write the same times, if any.
+    """
+    alone = [Times.of(rival) for rival in rivals]
+    latest = max(alone, key=lambda times: (times.start_s or 0.0, times.warmup_s))
+    if written(rivals[0], "duration_s") is not None:
+        return latest
+    duration_s = max(times.duration_s + max(0.0, latest.begin_s - times.begin_s) for times in alone)
+    return latest._replace(duration_s=float(min(MAX_TIME_S, duration_s)))
+
+
+def omits_times(scenario: Scenario) -> bool:
+    """Return whether the scenario leaves a time to Ringcast that may depend on the protocol or the radio."""
+    # A written start of the traffic decides the warm-up too.
+    begin_s = written(scenario.workload, "start_s") if scenario.workload else written(scenario, "warmup_s")
+    return begin_s is None or written(scenario, "duration_s") is None
+
+
+def pace(scenario: Scenario) -> object:
+    """Return all that the automatic times take from the protocol and the radio. It is only tested for equality.
+
+    Rivals with an equal pace get the same times, so no network is needed to compare them.
+    """
+    radio, protocol = scenario.radio, scenario.protocol
+    has_plain_links = not (radio.shares_medium or radio.needs_metres or scenario.may_have_weak_links)
+    timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
+    return (
+        (radio.time_scale, radio.hop_scale, radio.protocol_hints) if has_plain_links else radio,
+        timers and (protocol.name, timers),
+        scenario.protocol_defaults,
+        scenario.link_selection,
+    )
+
+
+def pacing_rivals(scenario: Scenario) -> list[Scenario]:
+    """Return the compared runs that may delay or lengthen a scenario's own run. Raises ScenarioError."""
+    if not (scenario.compare and omits_times(scenario)):
+        return []
+    sharing = (x for x in scenario.compare if not x.values(*_OF_VARIANTS))
+    return [rival for rival in map(scenario.of, sharing) if pace(rival) != pace(scenario)]
+
+
+def compared_run(main: Settled, variant: Variant) -> Settled:
+    """Return the scenario of an entry of `compare`, with the main run's times unless the entry has its own."""
+    return compared_times(main, variant).written_into(main.of(variant))
+
+
+def compared_times(main: Settled, variant: Variant) -> Times:
+    """Return the times of an entry of `compare`."""
+    times = Times.of(main)
+    if variant.start_s is not None and written(main, "warmup_s") is None:
+        times = times._replace(warmup_s=0.0)  # as after any written start
+    return times._replace(**variant.values(*_OF_VARIANTS))
