@@ -113,7 +113,7 @@ def as_hashed(rules: FormatRules, document: Mapping[str, Any], scenario: Scenari
         form |= {name: own[name] for name in ("protocol", "protocol_defaults", "compare")}
     if document.get("link_selection") != "off":
         del form["link_selection"]
-    for name in ("protocol_defaults", "warmup_s"):
+    for name in ("protocol_defaults", "warmup_s", "trace_delay_s"):
         if not document.get(name):
             del form[name]
     if "workload" in form and document["workload"].get("end_s") is None:

@@ -13,7 +13,7 @@ from engine.plugins.folder import Folder
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.released.support import each, frozen, get
+from tests.released.support import each, frozen, get, upgraded
 from tools import keep_originals
 
 
@@ -34,7 +34,8 @@ def test_an_original_keeps_its_digest_its_overflows_and_its_hash(tmp_path, versi
     file.write_bytes(originals.read(then["origin"], then["checksum"]).encode())
     spec = ringcast.register(file)[-1]
     scenario = frozen(version, "original-scenarios.json")[then["scenario"]]
-    run = Run(load_scenario(scenario | {"protocol": {"name": spec.name, "params": then["params"]}}))
+    document = upgraded(version, scenario | {"protocol": {"name": spec.name, "params": then["params"]}})
+    run = Run(load_scenario(document))
     run.advance(19)  # after a memory fault, the report leaves out the overflows that it may have caused
     assert run_report(run)["overflows"] == then["overflows"]
     run.advance(scenario["duration_s"])

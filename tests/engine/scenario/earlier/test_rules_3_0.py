@@ -50,10 +50,10 @@ def test_a_scenario_without_a_record_gets_the_values_and_the_run_of_version_3_0(
 @pytest.mark.parametrize(
     ("topology", "radio"),
     [
-        *((with_weak_link(x), {"kind": kind}) for x in (1, 0.8, 0.55) for kind in ("measured", "unit-disk")),
+        *((with_weak_link(x), {"kind": "measured"}) for x in (1, 0.8, 0.55, 0.3)),
         ({"kind": "line", "n": 6}, {"kind": "ideal", "loss": 0.3}),
         ({"kind": "geometric", "n": 9, "mean_degree": 4}, {"kind": "log-distance", "mac": "simple"}),
-        ({"kind": "geometric", "n": 9, "mean_degree": 4}, {"kind": "lora"}),
+        ({"kind": "geometric", "n": 20, "mean_degree": 5}, {"kind": "log-distance"}),
     ],
 )
 def test_with_declared_defaults_a_static_network_gets_the_link_selection_of_earlier_versions(topology, radio):
