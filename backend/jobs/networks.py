@@ -11,6 +11,9 @@ from backend.jobs.roles import roles_of
 from backend.jobs.schemas import SweepNetwork, SweepPicture
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
+from engine.networks.network import Network
+from engine.networks.random_networks import Geometric
+from engine.run.environment.live_network import LiveNetwork
 from engine.run.run import Run
 from engine.scenario.automatic.record import written_into
 from engine.scenario.automatic_area import automatic_size
@@ -56,26 +59,23 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
     kept = {key: document[key] for key in FIELDS if key in document}
     if kept.get("radio", {}).get("nodes"):  # these settings may name nodes that join later
         kept["events"] = [event for event in document.get("events", ()) if event.get("do") == "add-node"]
-    if "mobility" in document:  # mobile nodes get another area
-        mobile = load_scenario(kept | {"mobility": document["mobility"]})
+    if "mobility" in document:  # a random network with mobile nodes has its own area and first positions
+        mobile = load_scenario(
+            kept | {key: document[key] for key in ("mobility", "clients") if key in document}
+        )
+        if mobile.mobility.moves and isinstance(mobile.topology, Geometric) and mobile.clients is None:
+            first = mobile.network()
+            picture = _picture(first, NONE) if _is_drawable(first) else None
+            return SweepNetwork(facts=facts(first), depth=None, picture=picture)
         size = automatic_size(mobile.topology, mobile.radio, mobile.seed, mobile.mobility)
         kept = written_into(kept, {f"topology.{name}": x for name, x in size.items()})
     scenario = load_scenario(kept)
     network_without_layout = scenario.network(drawn=False)
     answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)
-    if network_without_layout.n > MAX_NODES or len(network_without_layout.links) > MAX_LINKS:
+    if not _is_drawable(network_without_layout):
         return answer
     run = Run(scenario, trace="none")
-    answer.picture = SweepPicture(
-        x=[_short(x) for x in run.network.x],
-        y=[_short(y) for y in run.network.y],
-        links=[end for link in run.network.links for end in link],
-        parent=None,
-        roots=[] if run.root == NONE else [run.root],
-        ids=list(run.network.ids),
-        names=list(run.network.names),
-        unit_m=run.network.scale_m,
-    )
+    answer.picture = _picture(run.network, run.root)
     # If nodes choose links by their quality or under a limit, the tree depends on the frames that they will receive.
     if "tree" in run.protocol.overlays and not (run.simulation.by_use or run.simulation.is_crowded):
         correct_tree = run.simulation.truth()
@@ -83,6 +83,23 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
         answer.picture.parent = correct_tree.parent
         answer.picture.roots = sorted(set(correct_tree.root) - {NONE})
     return answer
+
+
+def _is_drawable(network: Network) -> bool:
+    return network.n <= MAX_NODES and len(network.links) <= MAX_LINKS
+
+
+def _picture(network: Network | LiveNetwork, root: int) -> SweepPicture:
+    return SweepPicture(
+        x=[_short(x) for x in network.x],
+        y=[_short(y) for y in network.y],
+        links=[end for link in network.links for end in link],
+        parent=None,
+        roots=[] if root == NONE else [root],
+        ids=list(network.ids),
+        names=list(network.names),
+        unit_m=network.scale_m,
+    )
 
 
 def _short(x: float) -> float:

@@ -6,6 +6,7 @@ from statistics import fmean
 
 import pytest
 
+from backend.jobs.networks import network_of
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.layers.good_links import USABLE
@@ -117,6 +118,13 @@ def test_one_mobile_node_leaves_the_other_nodes_and_their_links_alone(radio, mob
             load_scenario(document(x, radio, seed=seed)) for x in (mobility, {"kind": "static"})
         )
         assert others(mobile.network()) == others(static.network())
+
+
+def test_the_picture_of_a_sweep_shows_the_first_positions():
+    given = document(WAYPOINT, "log-distance")
+    assert network_of(given).picture.x == pytest.approx(load_scenario(given).network().x, rel=1e-4)
+    routers = network_of(document(WAYPOINT | {"nodes": "c*"}, "log-distance", clients={"count": 20}))
+    assert routers == network_of(document({"kind": "static"}, "log-distance"))
 
 
 def test_a_network_that_is_too_sparse_to_be_connected_may_have_a_mobile_node():
