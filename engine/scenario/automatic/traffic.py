@@ -184,4 +184,6 @@ def _including(event: Command, radio: Radio) -> int:
     lasts_s = (event.duration_s or 0.0) if isinstance(event, LossBurst | Storm) else 0.0
     if not (event.disturbs or lasts_s) or isinstance(event, Request):
         return ceil(event.t + _span_s(radio) / 3)
+    if event.t + lasts_s == 0:  # it is part of the initial state
+        return 0
     return ceil(event.t + lasts_s + HEALING_PERIODS * radio.protocol_hints.period_factor)

@@ -112,6 +112,12 @@ def test_an_early_fault_keeps_the_warm_up(t):
     assert report["warmup"]["until_s"] == report["automatic"]["workload.start_s"] == 40
 
 
+def test_a_node_that_is_off_from_the_beginning_changes_no_time_on_a_slow_radio():
+    given = document(radio=ASLEEP, workload=TRAFFIC)
+    without = given | {"events": [{"t": 0, "do": "fail-node", "node": "3"}]}
+    assert started(without).automatic == started(given).automatic
+
+
 def test_a_fault_in_the_warm_up_has_its_recovery_time():
     given = document(
         GRID, "single-tree", workload=TRAFFIC, events=[{"t": 30, "do": "fail-node", "node": "1"}]
