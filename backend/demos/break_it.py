@@ -1,6 +1,6 @@
 """Defines the *Break it* demos, which show what goes wrong in a self-repairing protocol before it has recovered."""
 
-from backend.demos.demo import Part, cut, publish, restart, subscribe, written
+from backend.demos.demo import LONG_LEASES, Part, cut, publish, restart, subscribe, written
 from backend.demos.networks import FAN, FIG_5, LATTICE, LOOP
 
 
@@ -15,7 +15,7 @@ BREAK_IT = dict([
         "The link between a and c fails at 34 s, and the ring gets new positions. Routing entries still name the old "
         "positions, and g misses publications until the entries are corrected.",
         LOOP, [*subscribe(1, "g"), *publish(31, "h", 3, 16), cut(34, "a", "c")],
-        from_s=30, delay_s=0.2, root="r",
+        from_s=30, delay_s=0.2, root="r", **LONG_LEASES,
     ),
     written(
         "psvr2", "A wrong entry that nobody notices",
@@ -63,34 +63,34 @@ BREAK_IT = dict([
         "r2-1, the broker of “news”, fails at 24 s and is back at 25 s, with empty memory. Publications end there "
         "until r0-2 renews its subscription.",
         LATTICE, [*subscribe(12, "r0-2"), *publish(22, "r2-2", 4), *restart(24, "r2-1")],
-        from_s=20, delay_s=0.3,
+        from_s=20, delay_s=0.3, **LONG_LEASES,
     ),
     written(
         "sb", "The reverse path fails",
         "The link between r0-0 and r0-1 fails at 24 s. The publisher knows no other route, and r0-2 misses publications "
         "until its next SUB has flooded the network.",
         LATTICE, [*subscribe(12, "r0-2"), *publish(22, "r0-0", 3, 10), cut(24, "r0-0", "r0-1")],
-        from_s=20, delay_s=0.3,
+        from_s=20, delay_s=0.3, **LONG_LEASES,
     ),
     written(
         "brokers", "Tables are lost",
         "At 36 s all brokers lose their tables. h misses publications until it renews its lease.",
         LOOP, [*subscribe(22, "h"), *publish(33, "g", 4), _overwrite(36, "*", "filters", "held", 0)],
-        from_s=32, delay_s=0.3, root="r",
+        from_s=32, delay_s=0.3, root="r", **LONG_LEASES,
     ),
     written(
         "spine", "The crossing restarts",
         "Row and column cross at r0-0, which fails at 44 s and is back at 45 s, with empty memory. r2-0 misses "
         "publications until it renews its subscription.",
         LATTICE, [*subscribe(32, "r2-0"), *publish(42, "r0-2", 3, 10), *restart(44, "r0-0")],
-        from_s=40, delay_s=0.15,
+        from_s=40, delay_s=0.15, **LONG_LEASES,
     ),
     written(
         "rb", "The rendezvous fails",
         "r0-0, the rendezvous of “news”, fails at 54 s. The next node on the ring takes over without its subscriptions, "
         "and r1-2 misses publications until it renews its subscription.",
         LATTICE, [*subscribe(42, "r1-2"), *publish(52, "r2-2", 3, 12), {"t": 54, "do": "fail-node", "node": "r0-0"}],
-        from_s=50, delay_s=0.15,
+        from_s=50, delay_s=0.15, **LONG_LEASES,
     ),
     written(
         "aodv", "The only copy is lost",

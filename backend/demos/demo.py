@@ -8,6 +8,8 @@ from pydantic import BaseModel, Field
 Part = dict[str, Any]
 CHANNEL = "news"
 DURATION_S = 120
+LONG_LEASES: Part = {"lease_s": 10, "forget_s": 25}
+"""With these timers, a viewer can follow single renewals, and sees what happens between them."""
 
 
 class Demo(BaseModel):

@@ -1,6 +1,6 @@
 """Defines the *Show me* demos: for each protocol, a run of at most twelve nodes that shows its idea."""
 
-from backend.demos.demo import cut, publish, subscribe, written
+from backend.demos.demo import LONG_LEASES, cut, publish, subscribe, written
 from backend.demos.networks import FAN, FIG_4, FIG_5, LATTICE, LOOP, ROW, WALKING_BROKER, WALKING_CLIENT
 
 SHOW = dict([
@@ -73,14 +73,14 @@ SHOW = dict([
         "Both SUBs go to r2-1, the router selected by the hash of “news”. The publications of r0-0 go there too, and from "
         "there to the subscribers.",
         LATTICE, [*subscribe(12, "r0-2 r1-2"), *publish(17, "r0-0")],
-        from_s=10,
+        from_s=10, **LONG_LEASES,
     ),
     written(
         "sb", "A subscription floods",
         "The SUB of r2-2 reaches all nine routers. The publications of r0-0 follow the path of that SUB backwards, in four "
         "messages.",
         LATTICE, [*subscribe(12, "r2-2"), *publish(16, "r0-0")],
-        from_s=10,
+        from_s=10, **LONG_LEASES,
     ),
     written(
         "sf", "A subscription is sent once",
@@ -92,21 +92,21 @@ SHOW = dict([
         "brokers", "A lease is renewed",
         "The SUB of h crosses the tree every 10 s, or brokers would forget it. The publications of g follow it back.",
         LOOP, [*subscribe(22, "h"), *publish(27, "g", 10)],
-        from_s=20, root="r",
+        from_s=20, root="r", **LONG_LEASES,
     ),
     written(
         "spine", "A row meets a column",
         "The SUB of r2-0 runs along its row, and the publications of r0-2 along their column. Where the two cross, a "
         "publication turns towards the subscriber.",
         LATTICE, [*subscribe(32, "r2-0"), *publish(36, "r0-2")],
-        from_s=30, delay_s=0.15,
+        from_s=30, delay_s=0.15, **LONG_LEASES,
     ),
     written(
         "rb", "A detour to the rendezvous",
         "r2-2 publishes for its neighbour r1-2. Each publication first travels to r0-0, which the hash of “news” "
         "leads to, and only then to the subscriber.",
         LATTICE, [*subscribe(42, "r1-2"), *publish(46, "r2-2")],
-        from_s=40, delay_s=0.15,
+        from_s=40, delay_s=0.15, **LONG_LEASES,
     ),
     written(
         "simple-routing", "Static brokers",

@@ -65,7 +65,7 @@ def _scenario(seed: int, channels: int, wanted: str) -> dict[str, Any]:
 
 def _rows(scenarios: list[dict[str, Any]], name: str, until_s: float) -> list[dict[str, Any]]:
     """Simulate each scenario with this protocol, and return the results."""
-    changes = {"protocol": {"name": name}, "duration_s": until_s}
+    changes = {"protocol": {"name": name}, "protocol_defaults": "declared", "duration_s": until_s}
     common = {"parameters": changes, "engine": "compiled", "judged": False, "metrics": [MEMORY]}
     rows = map_calls(play_one, [{"base": scenario, **common} for scenario in scenarios])
     if errors := [row["error"] for row in rows if row["error"]]:

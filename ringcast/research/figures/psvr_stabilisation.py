@@ -32,6 +32,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             "version": 1,
             "radio": {"kind": "ideal"},
             "protocol": {"name": "psvr"},
+            "protocol_defaults": "declared",
             "topology": {"kind": kind, "n": n}
             | ({} if kind == "line" else {"mean_degree": min(DEGREE, n // 2)}),
             "events": corruption_events(map(str, range(0, n, n // SUBSCRIBERS))),

@@ -151,6 +151,7 @@ def _document(network: Network, protocol: str, until: float) -> dict[str, Any]:
         },
         "radio": {"kind": "ideal"},
         "protocol": {"name": protocol},
+        "protocol_defaults": "declared",
         "events": [{"t": 0.0, "do": "subscribe", "node": str(v), "channel": "c"} for v in subscribers],
         "duration_s": until,
     }

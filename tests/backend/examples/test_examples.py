@@ -14,7 +14,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from ringcast.research.equal_terms import NO_FALLBACK, SAME_TREE, VARIANTS
+from ringcast.research.equal_terms import NO_FALLBACK, VARIANTS
 
 
 def played(name: str, until: float | None = None, protocol: str = "", **params: Any) -> Run:
@@ -77,9 +77,9 @@ def test_psvrs_algorithm_3_as_printed_restores_a_stale_table_entry_and_heals_lat
 @pytest.mark.parametrize(
     ("protocol", "params", "healed_s", "missed"),
     [
-        pytest.param("psvr", {}, 45, 31, id="psvr-45-31"),
+        pytest.param("psvr", {}, 14, 12, id="psvr-14-12"),
         pytest.param("psvr2", {}, 6, 0, id="psvr2-6-0"),
-        pytest.param("psvr", VARIANTS[SAME_TREE]["params"], 11, 9, id="same-tree", marks=pytest.mark.long),
+        pytest.param("psvr", {"lease_s": 10}, 45, 31, id="long-lease", marks=pytest.mark.long),
         pytest.param(
             "psvr2", VARIANTS[NO_FALLBACK]["params"], 6, 4, id="no-fallback", marks=pytest.mark.long
         ),
