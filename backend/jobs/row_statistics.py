@@ -17,6 +17,7 @@ from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.incomparable import incomparable_points
+from engine.sweeps.lasting_faults import is_cut_off, needs_end_of_faults
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
@@ -90,6 +91,8 @@ class StoredRows:
         That holds for recovery times that the point's protocol can measure. Return None if the protocol is unknown.
         """
         if not declaration(metric).null_is_worst:
+            return False
+        if needs_end_of_faults(metric) and is_cut_off(self._sweep, point):
             return False
         if self._protocols is None:
             return None

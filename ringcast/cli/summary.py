@@ -144,6 +144,9 @@ def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:
         return
     stabilisation = report["stabilisation"]
     healing = stabilisation["healing"]
+    if healing.get("faults_last"):
+        yield "not measured, because the faults last until the end of the run"
+        return
     faults = [episode for episode in stabilisation["faults"] if episode["kind"] != "subscription"]
     k = max(k for k, episode in enumerate(faults) if episode["t"] == healing["t"])
     earlier, last, later = faults[:k], faults[k], faults[k + 1 :]

@@ -17,6 +17,7 @@ lazy from pyspark.sql import functions as f
 from engine.run.measure.metrics import METRICS
 from engine.sweeps import Sweep
 from engine.sweeps.folder import MIN_FOR_QUANTILES
+from engine.sweeps.lasting_faults import cut_off_points, needs_end_of_faults
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE, beyond_table
 
@@ -205,7 +206,12 @@ def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> str:
     stride, specs = sweep.protocol_axis
     pairs = [k for k, (spec, name) in enumerate(product(specs, metrics)) if null_is_unhealed(name, spec)]
     # `pairs` numbers the combinations of a protocol and a metric; compute the same number for each row.
-    return _is_in(f"point div {stride} % {len(specs)} * {len(metrics)} + metric", pairs)
+    is_measured = _is_in(f"point div {stride} % {len(specs)} * {len(metrics)} + metric", pairs)
+    if not (times := [k for k, name in enumerate(metrics) if needs_end_of_faults(name)]):
+        return is_measured
+    axes, points = cut_off_points(sweep)
+    first_alike = " + ".join(f"point div {step} % {size} * {step}" for step, size in axes) or "0"
+    return f"{is_measured} and not ({_is_in('metric', times)} and {_is_in(first_alike, points)})"
 
 
 def _is_in(number: str, numbers: Sequence[int]) -> str:

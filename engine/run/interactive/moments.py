@@ -206,8 +206,8 @@ def _unfinished(results: Results, _: str) -> MetricMoment | None:
 def _healing(results: Results, layer: str) -> MetricMoment | None:
     """Find the recovery of a layer, or of all layers, from the last fault. It is shown at its last wrong sample."""
     run = results.run
-    recovery = run.healing.recovery
-    if not (layer in run.layers if layer else recovery.is_judged(run.protocol)):
+    recovery, _, is_cut_off = run.healing
+    if is_cut_off or not (layer in run.layers if layer else recovery.is_judged(run.protocol)):
         return None
     end_s = recovery.since[run.layers.index(layer)] if layer else recovery.end
     to_s = run.now if end_s is None else end_s

@@ -159,12 +159,12 @@ class Books:
         }
 
     def missed_while_healing(self, run: RunState) -> int | None:
-        """Count the deliveries that the run's last fault has cost, or return None if its recovery is not judged.
+        """Count the deliveries that the run's last fault has cost, or return None if its recovery is not measured.
 
         The accounting is final, so a delivery that is still kept counts too, as in the delivery ratio.
         """
-        recovery, episodes = run.healing
-        if not recovery.is_judged(run.protocol):
+        recovery, episodes, is_cut_off = run.healing
+        if is_cut_off or not recovery.is_judged(run.protocol):
             return None
         pairs = affected(episodes, run.protocol, self.publications)
         return sum(len(subscribers.difference(p.delivered)) for p, subscribers in pairs)

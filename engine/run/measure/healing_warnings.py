@@ -7,7 +7,6 @@ commands of fault storms and traces are meant to come early, so they cause no wa
 from typing import get_args
 
 from engine.commands.registry import COMMANDS
-from engine.commands.storm import follows_traffic
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.run.records.recoveries import Recovery
 from engine.run.state import RunState
@@ -16,9 +15,9 @@ _REPAIRS = [get_args(x.model_fields["do"].annotation)[0] for x in COMMANDS if x.
 
 
 def of_healing(run: RunState) -> list[RunWarning]:
-    """Return the warnings about the recovery from the last fault. A run without a fault has none."""
-    fault = run.healing.recovery
-    if fault.kind != "fault" or not fault.is_judged(run.protocol):
+    """Return the warnings about the recovery from the last fault. A run without a healing time has none."""
+    fault, _, is_cut_off = run.healing
+    if is_cut_off or fault.kind != "fault" or not fault.is_judged(run.protocol):
         return []
     return [
         *WarningKind.HEALING_OVERLAPS.of(_overlap(run, fault)),
@@ -82,9 +81,7 @@ def _not_final(run: RunState, fault: Recovery) -> str:
     last = run.recoveries.last_fault
     if fault.end is None or run.is_final(last):
         return ""
-    lasts_to_end = any(follows_traffic(event) for event in run.scenario.events)
-    remedy = "Let the fault storm end earlier, with a duration_s" if lasts_to_end else "Simulate for longer"
     return (
         f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - last.t:.3g} s "
-        f"after its last fault at {last.t:g} s, whose effects may not have shown yet. {remedy}."
+        f"after its last fault at {last.t:g} s, whose effects may not have shown yet. Simulate for longer."
     )

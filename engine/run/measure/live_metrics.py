@@ -135,7 +135,7 @@ def _figures(
         "air_time_s": values["air_time_s"],
         "energy_j": values["energy_j"],
         "own_metrics": _own_metrics(results),
-        "healings": list(_healings(run, pending)),
+        "healings": [] if run.ends_in_faults else list(_healings(run, pending)),
     }
     if not final and (own := [p for p in unfinished if is_at_rest(run, p)]):
         metrics["preliminary"] = measure(Results(run, published=own, window=window, books=books), _OF_FINAL)

@@ -653,14 +653,15 @@ METRICS = (
     Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
-        help="From the last fault until all layers are correct. It is not measured if the top layer lacks a judge.",
+        help="From the last fault until all layers are correct. It is not measured if the top layer lacks a judge, "
+        "or if faults last until the end.",
         null_is_worst=True, covers="run", moment="healing", says="Healing took {}.", obstacles=_OF_HEALING,
         barred_by=_BY_CONNECTIVITY,
     ),
     Metric(
         "missed_while_healing", "deliveries missed while healing", "Healing", "less", _missed_while_healing,
         help="The expected deliveries that did not take place, from the last fault through its outage until all "
-        "layers are correct. It is not measured if the top layer lacks a judge.",
+        "layers are correct. It is not measured if the top layer lacks a judge, or if faults last until the end.",
         covers="run", on_request=True, moment="missed while healing", obstacles=_OF_HEALING,
         barred_by=(*_BY_REACHABILITY, "connectivity"),
     ),

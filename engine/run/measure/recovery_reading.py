@@ -4,7 +4,7 @@ Its times are those of the report's episodes. This module chooses only the phase
 """
 
 from itertools import takewhile
-from typing import Annotated, Any, Literal, NamedTuple, TypeAlias, TypedDict
+from typing import Annotated, Any, Literal, NamedTuple, NotRequired, TypeAlias, TypedDict
 
 from pydantic import Field, with_config
 
@@ -53,6 +53,14 @@ class RecoveryReading(TypedDict):
     took_s: Annotated[float | None, Field(description="from `counted_from_s` until `correct_since_s`")]
     final: Annotated[bool, Field(description="whether `took_s` is final")]
     final_layers: Annotated[int, Field(description="how many of the lowest layers have final times")]
+    faults_until_s: NotRequired[
+        Annotated[float, Field(description="the end of the fault storms and loss bursts that last now")]
+    ]
+    is_cut_off: NotRequired[
+        Annotated[
+            bool, Field(description="they have lasted until the run's end, so there is no healing time")
+        ]
+    ]
 
 
 class Origin(NamedTuple):
@@ -91,10 +99,11 @@ def reading_of(run: RunState) -> RecoveryReading:
     episode = fault if is_starting or is_relapsing or not is_judged else last
     origin = origin_of(run, episode) if is_judged else Origin()
     phase, wrong_since_s = _phase(run, episode, origin) if is_judged else ("unjudged", None)
-    end = episode.end if phase in ("legitimate", "relapse") else None
-    judged_layers = range(1, len(run.layers) + 1) if is_judged else ()
+    is_cut_off = run.ends_in_faults
+    end = episode.end if phase in ("legitimate", "relapse") and not is_cut_off else None
+    judged_layers = range(1, len(run.layers) + 1) if is_judged and not is_cut_off else ()
     final_layers = sum(run.is_final(episode, k) for k in judged_layers)
-    return RecoveryReading(
+    reading = RecoveryReading(
         phase=phase,
         kind=episode.kind,
         cause=origin.cause,
@@ -108,6 +117,9 @@ def reading_of(run: RunState) -> RecoveryReading:
         final=end is not None and final_layers == len(run.layers),
         final_layers=final_layers,
     )
+    if (until_s := run.faults_until_s) is not None:
+        reading.update({"faults_until_s": until_s, "is_cut_off": is_cut_off})
+    return reading
 
 
 def _phase(run: RunState, episode: Recovery, origin: Origin) -> tuple[Phase, float | None]:

@@ -232,6 +232,15 @@ class ReportedHealing(Part):
             "recovery, with those that were in flight at the fault; null if the top layer has no judge"
         ),
     ]
+    faults_last: NotRequired[
+        Annotated[
+            bool,
+            Field(
+                description="present if a fault storm, a loss burst or another fault lasts until the run's last "
+                "instant; all times and `missed` are null then"
+            ),
+        ]
+    ]
 
 
 class ReportedRelapse(Part):

@@ -9,6 +9,8 @@ The time to heal counts from the last command that did harm, which may be a repa
 
 The misses count from the fault itself. They cover its outage until the repair, the recoveries, the copies that were in
 flight, and also those later commands, because a loss burst can destroy publications without making a variable wrong.
+
+A run whose faults go on until its last instant has neither a time to heal nor such misses.
 """
 
 from collections.abc import Sequence
@@ -29,11 +31,16 @@ class Healing(NamedTuple):
     """The last fault of a run, or else its start-up.
 
     `recovery` has the times to heal. `episodes` are the episodes whose misses count, in order. The last of them is the
-    latest fault of any kind, which decides whether the times are final.
+    latest fault of any kind, which decides whether the times are final. `is_cut_off`: the faults have not ended.
     """
 
     recovery: Recovery
     episodes: Sequence[Recovery]
+    is_cut_off: bool = False
+
+    def cut_off(self) -> Healing:
+        """Return the healing of a run whose faults have not ended, in which no layer has a time."""
+        return Healing(replace(self.recovery, since=[None] * len(self.recovery.since)), self.episodes, True)
 
 
 def healing_of(episodes: Sequence[Recovery]) -> Healing:

@@ -15,7 +15,7 @@ class Layout:
     """The cells and choices of a goal. A cell or a choice is given by the index of its value on each of its axes."""
 
     def __init__(self, sweep: Sweep, goal: SweepGoal) -> None:
-        self._sweep, self.names = sweep, Names(sweep)
+        self.sweep, self.names = sweep, Names(sweep)
         self._chosen = [k for k, axis in enumerate(self.names.axes) if axis.path in goal.choose]
         self._others = [k for k in range(len(sweep.axes)) if k not in self._chosen]
         self.choice_axes = [self.names.axes[k] for k in self._chosen]
@@ -46,16 +46,16 @@ class Layout:
 
     def protocol_at(self, point: int) -> str:
         """Return the name of a point's protocol."""
-        chosen = [c.at(j) for c, j in self._sweep.indices(point) if c.path in PROTOCOL_PATHS]
-        choice = chosen[-1] if chosen else self._sweep.protocol_names[0]
+        chosen = [c.at(j) for c, j in self.sweep.indices(point) if c.path in PROTOCOL_PATHS]
+        choice = chosen[-1] if chosen else self.sweep.protocol_names[0]
         return str(choice.get("name", "") if isinstance(choice, dict) else choice)
 
     def settings(self, choice: int) -> list[dict[str, Any]]:
         """Return, for each axis to choose among, the values that a choice sets with that axis's first field."""
-        columns = (self._sweep.axes[k].columns[0] for k in self._chosen)
+        columns = (self.sweep.axes[k].columns[0] for k in self._chosen)
         return [leaves(c.path, c.at(j)) for c, j in zip(columns, self.choices[choice], strict=True)]
 
     def _offset(self, axes: Sequence[int], at: Sequence[int]) -> int:
         """Return the point that has these values on these axes, and the first value on all other axes."""
-        strides = (prod(later.size for later in self._sweep.axes[k + 1 :]) for k in axes)
+        strides = (prod(later.size for later in self.sweep.axes[k + 1 :]) for k in axes)
         return sum(stride * j for stride, j in zip(strides, at, strict=True))

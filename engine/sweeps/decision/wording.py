@@ -6,6 +6,7 @@ from engine.documents.wording import enumerated, plural
 from engine.sweeps.decision.layout import Layout
 from engine.sweeps.decision.verdict import MARGIN, Candidate, Ruling
 from engine.sweeps.goal import GoalBound, SweepGoal
+from engine.sweeps.lasting_faults import is_cut_off, needs_end_of_faults
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.names import Names
 from engine.sweeps.reach import percent, shortfall
@@ -87,7 +88,9 @@ def obstacle(candidate: Candidate, layout: Layout, goal: SweepGoal) -> str | Non
             missing = sample.runs - len(sample.values[goal.metric])
             spec = names.specs.get(layout.protocol_at(candidate.point))
             why = f"{missing:,} {of_runs} have no value for “{names.metric(goal.metric)}”"
-            if spec is not None and null_is_unhealed(goal.metric, spec):
+            if needs_end_of_faults(goal.metric) and is_cut_off(layout.sweep, candidate.point):
+                why = "its faults last until the end, so it has no healing time"
+            elif spec is not None and null_is_unhealed(goal.metric, spec):
                 why = f"{missing:,} {of_runs} did not heal"
     return sentence(f"{layout.described[candidate.choice].label} cannot win, because {why}.", layout)
 

@@ -6,12 +6,13 @@ results. Its sentence states the condition, so that the reader can decide.
 
 import json
 import re
-from collections.abc import Container, Iterable
+from collections.abc import Callable, Container, Iterable
 from typing import NamedTuple
 
 from engine.run.measure.metrics import METRICS
 from engine.sweeps.earlier.formats import Format
 from engine.sweeps.grid import Sweep
+from engine.sweeps.lasting_faults import cut_off_points
 
 
 class OldDefinition(NamedTuple):
@@ -23,6 +24,8 @@ class OldDefinition(NamedTuple):
     flaw: str
     words: tuple[str, ...] = ()
     """The flaw is not mentioned for a sweep whose document has none of these words. By default it always is."""
+    applies: Callable[[Sweep], bool] = lambda _: True
+    """A further condition on the sweep."""
 
 
 def _up_to(last: int) -> range:
@@ -149,6 +152,12 @@ OLD_DEFINITIONS = (
         "their way met no further load. On a shared medium or with churn, their deliveries can be too many and too fast.",
         words=(*_SHARED_MEDIA, 'churn_per_s"'),
     ),
+    OldDefinition(
+        _up_to(9), "the healing after a fault storm or loss burst", f"{_HEALING_TIMES}|missed_while_healing",
+        "If such faults lasted until the end of a run, Ringcast 3.0.0 and earlier reported a time of about 0 s or an "
+        "unhealed run, although there is no healing time.",
+        applies=lambda sweep: bool(cut_off_points(sweep)[1]),
+    ),
 )  # fmt: skip
 
 
@@ -161,7 +170,7 @@ def format_warning(stored: Format, metrics: Iterable[str], sweep: Sweep) -> str 
     warnings = []
     for old in definitions:
         affected = [name for name in names if re.fullmatch(rf"({old.metrics})(\..*)?", name)]
-        if affected and (not old.words or any(word in document for word in old.words)):
+        if affected and (not old.words or any(word in document for word in old.words)) and old.applies(sweep):
             warnings.append(
                 f"This sweep uses an old definition of {old.subject}. {old.flaw} "
                 f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."

@@ -32,7 +32,9 @@
   const recovery = $derived.by(() => {
     const latest = session.lanes ? null : run.state?.recovery
     const reading = latest?.reading
-    return reading && reading.kind !== 'start' && reading.phase !== 'unjudged' ? latest : null
+    return reading && reading.kind !== 'start' && reading.phase !== 'unjudged' && !reading.is_cut_off
+      ? latest
+      : null
   })
 
   /** Says how long a layer took to recover, or since when it has been correct if it had no errors to correct. */

@@ -11,11 +11,14 @@ interface Known {
 export const faultTimeOf = ({ steps, reading }: Known = {}): number =>
   steps?.from_s ?? (reading?.kind === 'fault' ? reading.counted_from_s : 0)
 
-/** Whether the latest episode is a fault's, or has relapsed, at the time shown. A hidden fault must not be given away. */
+/**
+ * Whether the latest episode is a fault's, or has relapsed, at the time shown. A hidden fault must not be given away, and
+ * a run that ends in a storm has no repair.
+ */
 export function hasRepair({ state, hunting }: Pick<Run, 'state' | 'hunting'>): boolean {
   const { reading, steps } = state?.recovery ?? {}
   const hasRelapsed = steps ? reading?.phase === 'relapse' || steps.relapses > 0 : false
-  return !hunting && (reading?.kind === 'fault' || hasRelapsed)
+  return !hunting && !reading?.is_cut_off && (reading?.kind === 'fault' || hasRelapsed)
 }
 
 /** Whether the latest episode ends with an unsubscription, in a protocol whose judged routes lie above other layers. */

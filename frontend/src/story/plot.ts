@@ -48,10 +48,14 @@ export function lastPublished(scene: Scene, deed: Deed | undefined): Publication
 /** Returns a fault storm or loss burst that has not ended yet, with its end. */
 export function lastingDeed(scene: Scene): { deed: Deed; end: number } | undefined {
   const now = nowOf(scene)
-  const deed = scene.facts.hunting
-    ? undefined
-    : scene.deeds.findLast((one) => one.t <= now && now < endOf(one))
-  return deed && { deed, end: endOf(deed) }
+  const { faults_until_s = 0, is_cut_off } = scene.facts.summary.stopwatch
+  // Only the engine knows the end of a storm without a duration.
+  const until = (one: Deed): number =>
+    one.events[0].do === 'storm' && !one.events[0].duration_s ? faults_until_s : endOf(one)
+  const lasts = (one: Deed): boolean =>
+    now < until(one) || (is_cut_off === true && until(one) === faults_until_s)
+  const deed = scene.facts.hunting ? undefined : scene.deeds.findLast((one) => one.t <= now && lasts(one))
+  return deed && { deed, end: until(deed) }
 }
 
 /** Returns the viewer's publication if it is the viewer's last action, or has arrived since the viewer held or delivered it. */

@@ -157,6 +157,8 @@ export function withCircumstances(scene: Scene, state: Status, told?: Publicatio
   const partitions =
     hunting || scene.topic === 'measuring' || isOutdated(scene) ? null : partitionsOf(summary)
   const lasting = lastingDeed(scene)
+  const until = (end: number): string =>
+    summary.stopwatch.is_cut_off ? 'the end of the run, so there is no healing time' : timeText(end)
   return {
     ...state,
     text: joined(
@@ -165,7 +167,7 @@ export function withCircumstances(scene: Scene, state: Status, told?: Publicatio
       partitions?.text ?? false,
       keptText(scene, told),
       lasting !== undefined &&
-        `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${timeText(lasting.end)}.`,
+        `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${until(lasting.end)}.`,
     ),
     details: [...state.details, ...(partitions?.details ?? []), ...routingOf(scene)],
   }

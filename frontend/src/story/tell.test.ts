@@ -68,6 +68,15 @@ it('gives each statement a place after a fault or an unsubscription, and not aft
   expect(readings.map((one) => 'places' in tell(at(65, one)))).toEqual([true, true, false, false])
 })
 
+it('tells of a storm without a duration, and shows no repair once it has lasted until the end', () => {
+  const events: ScenarioEvent[] = [{ do: 'storm', t: 50 }]
+  const during = tell(at(65, { ...HEALING, faults_until_s: 70, is_cut_off: false }, { events }))
+  const after = tell(at(70, { ...HEALING, faults_until_s: 70, is_cut_off: true }, { events }))
+  expect(['places' in during, 'places' in after]).toEqual([true, false])
+  expect(during.status.text).toContain('lasts until 70')
+  expect(after.status.text).toContain('no healing time')
+})
+
 describe('the quiet layout', () => {
   const SUBSCRIBE: ScenarioEvent = { do: 'subscribe', t: 60, node: 'a', channel: 'news' }
   /** Returns the number of the publication that leads, or else the command. */

@@ -5,14 +5,15 @@ import math
 import pyarrow.parquet as pq
 import pytest
 
+from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
-from engine.sweeps import Plan
+from engine.sweeps import Plan, load_sweep
 from spark_batch.driver import summary as summaries
 from spark_batch.driver import upload
 from spark_batch.driver.summary import Summaries
 from spark_batch.executor.chunks import to_parquet, to_table
 from spark_batch.spark.statistics import by_point
-from tests.known_rows import NAMES, ROWS, SWEEP, expected
+from tests.known_rows import DOCUMENT, NAMES, ROWS, SWEEP, expected
 from tests.spark_batch.support import folder, sweep
 
 
@@ -29,6 +30,23 @@ def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_rec
             assert (found["worst_run"], found["unhealed"]) == expected(point, metric), (point, metric)
             assert (found["n"], found["mean"]) == (3, 3.0)
         assert row["engine"] == summary["engine"] == ENGINE_VERSION
+
+
+@pytest.mark.slow
+def test_runs_whose_storm_lasts_until_the_end_are_not_unhealed(session, tmp_path):
+    storm = {"t": 0, "do": "storm", "link_flaps_per_s": 1, "duration_s": 2}
+    axes = [{"path": "duration_s", "values": [9, 2]}, DOCUMENT["axes"][1]]
+    stormy = load_sweep(
+        DOCUMENT | {"base": DOCUMENT["base"] | {"events": [storm]}, "axes": axes}, checked=True
+    )
+    out = folder(tmp_path, stormy)
+    out.write_chunk(0, to_parquet(to_table(stormy, [row | {"duration_s": None} for row in ROWS])))
+    Summaries(session, stormy, out, Plan.of(20, 20, 20, 1), "storm").write_final(20, 4)
+    without_spark = StoredRows(out, None, lambda path, names: pq.read_table(path, columns=names), ())
+    for metric, counts in (("healed_s", [1, 1, 0, 0]), ("legitimate_s.ring", [1, 1, 1, 1])):
+        assert [x["metrics"][metric]["unhealed"] for x in out.read_summary()["points"]] == counts
+        columns = {"run": (0,), "error": (None,), metric: (None,)}
+        assert [without_spark.worst(point, columns, metric)[1] for point in range(4)] == counts
 
 
 @pytest.mark.slow

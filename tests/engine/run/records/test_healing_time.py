@@ -145,6 +145,7 @@ def test_a_relapse_ends_at_the_next_fault_which_then_overlaps_it():
     run.command({"do": "corrupt", "node": "*", "layer": "*"})
     relapse = run_report(run)["stabilisation"]["relapses"][-1]
     assert relapse["t"] + relapse["seconds"] == pytest.approx(run.now)
+    run.advance(run.now + 0.1)
     assert "healing-overlaps" in kinds_of(results(run))
 
 

@@ -1,0 +1,49 @@
+"""Finds the points of a sweep whose faults last until the end. Their runs have no healing time, and are not unhealed."""
+
+from contextlib import suppress
+from itertools import product
+from math import prod
+
+from engine.commands.lasting import LASTING, lasting_until_s
+from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TIME_S
+from engine.scenario.scenario import load_event
+from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import declaration
+
+_PARTS = ("events", "duration_s")
+
+
+def needs_end_of_faults(metric: str) -> bool:
+    """Return whether a metric is a time that counts from the last fault."""
+    return declaration(metric).moment == "healing"
+
+
+def is_cut_off(sweep: Sweep, point: int) -> bool:
+    """Return whether a point's scenario has a fault storm, a loss burst or another fault at its last instant."""
+    with suppress(ScenarioError):  # the run's row reports the error
+        document = sweep.as_written(point * sweep.repetitions)
+        end_s, given = document.get("duration_s"), document.get("events")
+        # An automatic duration outlasts every fault, except a fault storm that has no duration.
+        end_s = end_s if isinstance(end_s, int | float) else MAX_TIME_S
+        events = [
+            load_event(x)
+            for x in (given if isinstance(given, list) else ())
+            if isinstance(x, dict) and (x.get("do") in LASTING or x.get("t") == end_s)
+        ]
+        return lasting_until_s(events, end_s, (0.0, end_s)) is not None or any(
+            x.t == end_s and x.disturbs and not isinstance(x, Subscribe | Unsubscribe) for x in events
+        )
+    return False
+
+
+def cut_off_points(sweep: Sweep) -> tuple[list[tuple[int, int]], list[int]]:
+    """Return the stride and size of each axis that matters, and the points that are cut off and 0 on all other axes."""
+    axes = [
+        (prod(later.size for later in sweep.axes[k + 1 :]), axis.size)
+        for k, axis in enumerate(sweep.axes)
+        if axis.changes(*_PARTS)
+    ]
+    points = map(sum, product(*(range(0, stride * size, stride) for stride, size in axes)))
+    return axes, [point for point in points if is_cut_off(sweep, point)]
