@@ -9,7 +9,7 @@ from backend import lessons
 from backend.lessons.exercise_file import ExerciseFile
 from engine.registry import BUILT_IN, PROTOCOLS
 from engine.scenario.scenario import load_scenario
-from tests.released.support import HERE, each, each_version, frozen, get, paths, spelt_out, within
+from tests.released.support import HERE, each, each_version, frozen, get, paths, spelt_out, upgraded, within
 
 
 @pytest.mark.slow
@@ -82,7 +82,7 @@ def test_stored_and_shared_results_of_a_rewritten_lesson_still_count(name):
     """A shared result counts only if the challenge begins with the same run at the same time."""
     then, player = frozen("2.6.0", "challenges.json")[name], lessons.played(name)
     assert (lessons.files(None)[name].rules, player.lesson.steps[-1].start) == (then["rules"], then["start"])
-    result = player.judge(load_scenario(then["solution"]), then["start"] + 40)
+    result = player.judge(load_scenario(upgraded("2.6.0", then["solution"])), then["start"] + 40)
     assert (result.state, result.value) == ("solved", then["best"])
 
 
