@@ -27,7 +27,7 @@ def make_link(
     run: Run,
     first_command: int | None = None,
     present_s: float = 0.0,
-    compared: Sequence[Automatic] | None = None,
+    compared: Sequence[Automatic | None] | None = None,
 ) -> SharedLink:
     """Return the run so far as a share link. `shared_run` explains the arguments."""
     return _as_link(shared_run(run, first_command, present_s, compared), run.digest, run.now)

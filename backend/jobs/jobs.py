@@ -325,9 +325,10 @@ class Jobs:
         own = job.entry.done if job else 0
         if (job and not job.can_take_runs) or not (smaller_sweep := await self._included_in(sweep, job)):
             return own
-        if job and own:
-            with suppress(OSError, ScenarioError, OverLimit, ImportError):
-                return await self.work.call(results.count_merged, self.root, job.entry.id, smaller_sweep.id)
+        # A new value may outdate finished runs, for example by delaying the start that they share with it.
+        ids = [smaller_sweep.id, *([job.entry.id] if job and own else [])]
+        with suppress(OSError, ScenarioError, OverLimit, ImportError):
+            return await self.work.call(results.count_merged, self.root, sweep, ids)
         return max(own, smaller_sweep.done)
 
     async def _included_in(self, sweep: Submission, besides: SweepJob | None = None) -> Entry | None:

@@ -18,6 +18,7 @@ from backend.jobs.earlier import (
     read_table,
 )
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
+from backend.jobs.submission import Submission
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
@@ -89,10 +90,10 @@ def counts(root: Path, id: str) -> tuple[int, int]:
     return sum(map(len, errors)), sum(len(column) - column.null_count for column in errors)
 
 
-def count_merged(root: Path, id: str, smaller_id: str) -> int:
-    """Count the finished runs that a sweep would have with those of a sweep that it includes. Raises DamagedFile."""
-    sweep, seeds = folders.sweep_of(root, id), defaultdict[int, set[int]](set)
-    for source in (id, smaller_id):
+def count_merged(root: Path, submission: Submission, ids: Sequence[str]) -> int:
+    """Count the finished runs that a sweep could take from the stored sweeps with these ids. Raises DamagedFile."""
+    sweep, seeds = submission.sweep(), defaultdict[int, set[int]](set)
+    for source in ids:
         if (grown := growth(folders.sweep_of(root, source), sweep)) is None:
             continue
         for table in _finished_rows(Folder(root / source), ["point", "seed"]):

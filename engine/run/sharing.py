@@ -14,7 +14,7 @@ from engine.scenario.share_link import Shared
 
 
 def shared(
-    scenario: Scenario, automatic: Automatic | None = None, compared: Sequence[Automatic] | None = None
+    scenario: Scenario, automatic: Automatic | None = None, compared: Sequence[Automatic | None] | None = None
 ) -> Shared:
     """Return the content of a share link to the start of this scenario, with all that its runs depend on.
 
@@ -22,7 +22,7 @@ def shared(
     as long as building the networks, so pass them if the runs exist.
     """
     if automatic is None:
-        automatic = _automatic(scenario)
+        automatic = _automatic(scenario) or {}
     if compared is None:
         compared = of_compared_runs(scenario)
     known = protocols()
@@ -33,26 +33,26 @@ def shared(
     return Shared(scenario, ENGINE_VERSION, plugins=plugins, automatic=recorded)
 
 
-def of_compared_runs(scenario: Scenario) -> list[Automatic]:
+def of_compared_runs(scenario: Scenario) -> list[Automatic | None]:
     """Return the automatic values of each compared run. This builds their networks."""
     if not scenario.compare:
         return []
     try:
         main, _ = settled(scenario)
     except ScenarioError:
-        return [{} for _ in scenario.compare]
+        return [None] * len(scenario.compare)
     # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
     joins = tuple(event for event in scenario.events if event.do == "add-node")
     plain = main.model_copy(update={"events": joins})
     return [_automatic(compared_run(plain, variant)) for variant in scenario.compare]
 
 
-def _automatic(scenario: Scenario) -> Automatic:
-    """Return a run's automatic values, or no values if it cannot be simulated."""
+def _automatic(scenario: Scenario) -> Automatic | None:
+    """Return a run's automatic values, or None if it cannot be simulated."""
     try:
         setup = Setup(scenario, None, drawn=False, judged=False)
     except ScenarioError:
-        return {}
+        return None
     return automatic_values(setup.scenario, setup.automatic_params)
 
 

@@ -201,11 +201,8 @@ class Sweep:
 
     def run(self, run: int) -> dict[str, Any]:
         """The fields that a run sets in the base scenario: the point's values, the seed, and the values that it shares."""
-        fields = self._fields_with_area(run)
-        if self.shared_times.may_differ:
-            point, repetition = divmod(run, self.repetitions)
-            fields |= self.shared_times.of(self.digits(point), repetition)
-        return fields
+        point, repetition = divmod(run, self.repetitions)
+        return self._fields_with_area(run) | self.shared_times.to_write(self.digits(point), repetition)
 
     def _fields_with_area(self, run: int) -> dict[str, Any]:
         fields = self._written_fields(run)

@@ -10,7 +10,7 @@ from contextlib import suppress
 from functools import cache, cached_property, partial
 from itertools import product
 from math import prod
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
@@ -34,6 +34,13 @@ type Documents = Callable[[Digits, int], dict[str, Any]]
 """Returns the scenario document for a point's indices on the axes and a repetition."""
 
 
+class _Shared(NamedTuple):
+    """The times of some rivals for one seed, and the examined rivals that would get these times alone too."""
+
+    times: dict[str, float]
+    slowest: list[Digits]
+
+
 class SharedTimes:
     """Finds the shared times of a sweep's runs. `with_area` differs from `as_written` by the shared area."""
 
@@ -42,7 +49,7 @@ class SharedTimes:
         self._of_rivals = [
             k for k, axis in enumerate(axes) if all(c.path.split(".")[0] in OF_RIVALS for c in axis.columns)
         ]
-        self._known: dict[tuple[Digits, int], dict[str, float]] = {}
+        self._known: dict[tuple[Digits, int], _Shared] = {}
 
     @cached_property
     def may_differ(self) -> bool:
@@ -55,13 +62,27 @@ class SharedTimes:
 
     def of(self, digits: Digits, repetition: int) -> dict[str, float]:
         """Return the times that a run shares with its rivals and that the sweep omits, by their paths."""
+        return self._shared(digits, repetition).times
+
+    def to_write(self, digits: Digits, repetition: int) -> dict[str, float]:
+        """Return the times to write into a run. The slowest run needs none, and so can warn of a short duration."""
+        shared = self._shared(digits, repetition) if self.may_differ else None
+        return {} if shared is None or digits in shared.slowest else shared.times
+
+    def _shared(self, digits: Digits, repetition: int) -> _Shared:
         key = self.group(digits), repetition
-        if (times := self._known.get(key)) is None:
+        if (shared := self._known.get(key)) is None:
             if len(self._known) >= _MOST_KEPT:
                 self._known.clear()
-            runs = [run for _, run in self._alone(digits, self._slowest, repetition)]
-            times = self._known[key] = latest_times(runs).omitted_by(runs[0]) if runs else {}
-        return times
+            shared = _Shared({}, [])
+            if runs := {
+                self._digits(digits, x): run for x, run in self._alone(digits, self._slowest, repetition)
+            }:
+                times = latest_times(alone := list(runs.values()))
+                slowest = [point for point, run in runs.items() if Times.of(run) == times and not run.compare]
+                shared = _Shared(times.omitted_by(alone[0]), slowest)
+            self._known[key] = shared
+        return shared
 
     def _digits(self, digits: Digits, rival: Rival) -> Digits:
         return tuple(rival.get(k, 0) if k in self._of_rivals else j for k, j in enumerate(digits))

@@ -17,7 +17,7 @@ def shared_run(
     run: Run,
     first_command: int | None = None,
     present_s: float = 0.0,
-    compared: Sequence[Automatic] | None = None,
+    compared: Sequence[Automatic | None] | None = None,
 ) -> Shared:
     """Return the run's scenario as the contents of a link. The events from `first_command` on were given during the run.
 
@@ -46,7 +46,7 @@ def _including_later_events(scenario: Settled, now: float, present_s: float) -> 
 
 
 def link_to_current_moment(
-    run: Run, first_command: int, present_s: float = 0.0, compared: Sequence[Automatic] | None = None
+    run: Run, first_command: int, present_s: float = 0.0, compared: Sequence[Automatic | None] | None = None
 ) -> str:
     """Return the URL fragment of a link to the moment shown, without simulating anything.
 

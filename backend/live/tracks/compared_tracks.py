@@ -25,6 +25,7 @@ from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
+from engine.scenario.automatic.record import Automatic
 from engine.scenario.automatic.rivals import check_variants
 from engine.scenario.automatic.shared_times import Times, omits_times, pacing_rivals
 from engine.scenario.automatic.traffic import settled
@@ -345,9 +346,9 @@ class Comparison:
         self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
-        records = [follower.track.present.automatic for follower in self.followers]
+        records: list[Automatic | None] = [follower.track.present.automatic for follower in self.followers]
         for index in self._unavailable:
-            records.insert(index, {})
+            records.insert(index, None)
         self.main.of_compared_runs = records
 
     # --- following

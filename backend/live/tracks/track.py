@@ -60,7 +60,9 @@ class Track:
         self, id: str, run: Run, shared: Shared, start: Start, main: Broadcast | None = None
     ) -> None:
         self.id, self.shared = id, shared
-        self.of_compared_runs: list[Automatic] | None = None  # their automatic values, once they are built
+        self.of_compared_runs: list[Automatic | None] | None = (
+            None  # their automatic values, once they are built
+        )
         settings, first = shared.settings, shared.first_command
         self.branches = Branches(Branch(run.scenario, run.now, first, curves=start.curves))
         stored_branches.restore(self.branches, start.branches)

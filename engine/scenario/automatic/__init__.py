@@ -8,6 +8,7 @@ web UI. The choices depend on each other in this order:
    An omitted field of movement is then the area of that network.
 3. `traffic.py`: the rate and the start of the traffic, the warm-up and the duration.
    `start_up.py` estimates when the protocol is ready, and `traces.py` lets traces wait for that.
+   `shared_times.py` gives compared runs the times of the run that is ready last.
 4. `parameters.py` and `link_selection.py`: the protocol's timers, route metric, roles and thresholds.
 
 The last two steps count in the periods that `control_load.py` chooses.

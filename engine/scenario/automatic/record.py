@@ -70,7 +70,7 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
 
 
 def with_compared_runs(
-    automatic: Automatic, variants: Sequence[Variant], records: Sequence[Automatic]
+    automatic: Automatic, variants: Sequence[Variant], records: Sequence[Automatic | None]
 ) -> Automatic:
     """Return a run's values together with those of its compared runs, which get paths such as `compare.0.radio.mac`.
 
@@ -79,12 +79,14 @@ def with_compared_runs(
     """
     found = dict(automatic)
     for k, (variant, record) in enumerate(zip(variants, records, strict=False)):
+        if record is None:  # this run cannot be simulated
+            continue
         own = {
             path: x
             for path, x in record.items()
             if path.startswith(("protocol.", "radio.") if variant.radio else "protocol.")
         }
-        if variant.radio and record:
+        if variant.radio:
             own |= {path: record.get(path) for path in _OWN_SIZES if record.get(path) != automatic.get(path)}
         found |= {f"compare.{k}.{path}": x for path, x in own.items()}
     return found

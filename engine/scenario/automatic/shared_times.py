@@ -5,6 +5,7 @@ from typing import Any, NamedTuple, cast
 
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
+from engine.scenario.automatic.rate import usual_rate_per_s
 from engine.scenario.scenario import Scenario, Settled, Variant
 
 _OF_VARIANTS = ("start_s", "warmup_s", "duration_s")
@@ -82,10 +83,16 @@ def pace(scenario: Scenario) -> object:
     Rivals with an equal pace get the same times, so no network is needed to compare them.
     """
     radio, protocol = scenario.radio, scenario.protocol
+    speed = radio.time_scale, usual_rate_per_s(radio), radio.protocol_hints
+    if scenario.workload is None:
+        if written(scenario, "duration_s") is not None and radio.time_scale == 1:
+            return "no warm-up"
+    elif written(scenario.workload, "start_s") is not None:
+        return speed
     has_plain_links = not (radio.shares_medium or radio.needs_metres or scenario.may_have_weak_links)
     timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
     return (
-        (radio.time_scale, radio.hop_scale, radio.protocol_hints) if has_plain_links else radio,
+        speed if has_plain_links else radio,
         timers and (protocol.name, timers),
         scenario.protocol_defaults,
         scenario.link_selection,

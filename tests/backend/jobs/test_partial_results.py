@@ -9,8 +9,12 @@ import pytest
 
 import ringcast
 from backend.jobs import earlier
+from backend.jobs.results import count_merged
+from backend.jobs.submission import Submission
 from backend.jobs.worker_process import Progress
+from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, load_sweep
+from engine.sweeps.extension import extend
 from spark_batch.driver.earlier_rows import EarlierRows
 from spark_batch.driver.progress import ChunkCounter
 from spark_batch.executor.chunks import play_runs, to_parquet
@@ -128,6 +132,29 @@ def test_a_stopped_grown_sweep_takes_the_runs_that_the_smaller_sweep_has_finishe
     assert counter.progress().done == 6
     counter.store(2, to_parquet(play_runs(grown.sweep(), 3, 5), grown.origin))
     assert counter.progress().done == 7
+
+
+@pytest.mark.parametrize(("added", "kept"), [(1, 1), (120, 0)])
+def test_a_new_value_that_delays_the_start_replaces_finished_runs_with_a_note(tmp_path, capsys, added, kept):
+    def of(*leases):
+        base = {
+            "version": 1,
+            "topology": {"kind": "line", "n": 2},
+            "protocol": {"name": "psvr"},
+            "workload": {},
+        }
+        axis = {"path": "protocol.params.lease_s", "values": list(leases)}
+        return load_sweep({"version": 1, "base": base, "axes": [axis], "method": "interpreted"})
+
+    folder, grown = Folder(tmp_path), of(2, added)
+    folder.write("sweep.json", dump(of(2).plain) + b"\n")
+    folder.begin()
+    folder.write_plan(Plan.of(1, per_chunk=1, per_small=1, regions=1))
+    simulate(folder, 0)
+    assert count_merged(tmp_path.parent, Submission.of(grown), [tmp_path.name]) == kept
+    extend(folder, grown, lambda: None)
+    assert EarlierRows(folder, grown, lambda: None).count(0, 2) == (kept, 0)
+    assert ("simulated again" in capsys.readouterr().err) == (not kept)
 
 
 def test_a_resumed_sweep_keeps_its_count_until_the_batch_process_has_read_the_folder(own_server):

@@ -100,6 +100,13 @@ def test_rivals_see_a_trace_at_the_same_times():
     assert sweep.shared_values(sweep.run(0))["trace_delay_s"] == fast.trace_delay_s
 
 
+def test_the_rival_that_a_short_duration_cuts_off_warns_of_it():
+    sweep = sweep_of(PSVR | {"duration_s": 100}, (LEASE, [2, 120]))
+    assert times_of(sweep.document(0)) == times_of(sweep.document(1))
+    fast, slow = ("must end at 100 s" in (row["warnings"] or "") for row in rows_of(sweep))
+    assert (fast, slow) == (False, True)
+
+
 def test_a_row_records_the_shared_times_and_its_values_repeat_the_run():
     sweep = sweep_of(PSVR, (LEASE, [2, 30]), metrics=["publications"])
     fast, slow = rows_of(sweep)
@@ -116,6 +123,8 @@ def test_a_row_records_the_shared_times_and_its_values_repeat_the_run():
         ({}, ("protocol.name", ["flooding", "psvr", "shen"])),
         (PSVR, ("protocol.params.shortcuts", ["on-path", "all-links"])),
         ({}, ("radio.delay_s", [0.01, 0.02])),
+        ({"workload": {"start_s": 5}}, ("radio.loss", [0, 0.2])),
+        ({"workload": None, "duration_s": 9}, ("radio.loss", [0, 0.2])),
         (PSVR | {"workload": {"start_s": 5}, "duration_s": 9}, (LEASE, [2, 120])),
     ],
 )

@@ -46,6 +46,10 @@ def answers(server, id):
     found = {route: response.json() for route, response in found.items()}
     for document in (found["scenario"], found["report"]["scenario"]):
         del document["protocol"]["params"]  # a compared run has the sizes of its tables written out
+    # It has its times written out too. The report's scenario has them in either case.
+    for name in ("warmup_s", "duration_s"):
+        found["scenario"].pop(name, None)
+        found["report"]["automatic"].pop(name, None)
     return found, {**server.http.get(f"/api/sessions/{id}").json(), "id": None}
 
 

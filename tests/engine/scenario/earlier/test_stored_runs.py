@@ -17,11 +17,12 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import automatic_area, share_link
 from engine.scenario.automatic import link_selection, parameters, rate, start_up
+from engine.scenario.automatic.shared_times import compared_run
 from engine.scenario.earlier import stored_runs
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.earlier.stored_runs import as_simulated_by, document_of_row
 from engine.scenario.read_file import open_file
-from engine.scenario.scenario import Variant, as_document, in_full, load_scenario
+from engine.scenario.scenario import as_document, in_full, load_scenario
 from ringcast.cli import main
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
@@ -132,7 +133,7 @@ def test_a_run_on_another_radio_keeps_its_area_and_times_in_a_report_and_a_link(
     link, report = make_link(run).fragment, json.loads(json.dumps(run_report(run)))
 
     def runs(scenario):
-        both = [played(scenario.of(variant), 1) for variant in (Variant(), *scenario.compare)]
+        both = [own := played(scenario, 1), played(compared_run(own.scenario, scenario.compare[0]), 1)]
         times = [(x.scenario.workload.start_s, x.scenario.warmup_s, x.scenario.duration_s) for x in both]
         return times, [(x.network.x, x.network.links, x.params, x.digest) for x in both]
 
@@ -141,6 +142,37 @@ def test_a_run_on_another_radio_keeps_its_area_and_times_in_a_report_and_a_link(
     upgrade()
     assert runs(share_link.decode(link).scenario) == original
     assert runs(load_scenario(scenario_in(report).document)) == original
+
+
+def test_the_compared_runs_of_version_3_0_keep_their_own_starts():
+    variants = [{"radio": {"kind": "unit-disk"}}, {"protocol": {"name": "psvr", "params": {"lease_s": 60}}}]
+    document = LINE | {"protocol": {"name": "psvr"}, "workload": {}, "compare": variants}
+    recorded = {
+        "radio.kind": "ideal",
+        "workload.rate_per_s": 0.1,
+        "workload.start_s": 40.0,
+        "warmup_s": 40.0,
+        "duration_s": 340.0,
+        "compare.0.radio.mac": "simple",
+        "compare.0.protocol.params.hello_s": 2.0,
+        "compare.0.protocol.params.hello_timeout_s": 6.4,
+        "compare.0.protocol.params.beacon_s": 2.0,
+        "compare.0.protocol.params.number_s": 2.0,
+        "compare.0.protocol.params.lease_s": 20.0,
+        "compare.0.protocol.params.forget_s": 50.0,
+        "compare.0.protocol.params.clean_s": 2.0,
+        "compare.0.workload.start_s": 80.0,
+        "compare.0.warmup_s": 80.0,
+        "compare.0.duration_s": 380.0,
+        "compare.1.protocol.params.forget_s": 150.0,
+    }
+    own = played(as_simulated_by("3.0.0", document, recorded), 120)
+    runs = [own, *(played(compared_run(own.scenario, x), 120) for x in own.scenario.compare)]
+    assert [(run.scenario.workload.start_s, run.digest) for run in runs] == [
+        (40.0, "b78a5c30335f3aba"),
+        (80.0, "8f8e978b2a819b05"),
+        (40.0, "7350500ca6b84a9b"),
+    ]
 
 
 def test_the_default_range_of_a_testbed_is_recorded_where_it_makes_the_links():
