@@ -54,11 +54,21 @@ class RecoveryReading(TypedDict):
     final: Annotated[bool, Field(description="whether `took_s` is final")]
     final_layers: Annotated[int, Field(description="how many of the lowest layers have final times")]
     faults_until_s: NotRequired[
-        Annotated[float, Field(description="the end of the fault storms and loss bursts that last now")]
+        Annotated[
+            float,
+            Field(
+                description="the end of the fault storms and loss bursts that last now",
+                json_schema_extra={"x-optional": True},
+            ),
+        ]
     ]
     is_cut_off: NotRequired[
         Annotated[
-            bool, Field(description="they have lasted until the run's end, so there is no healing time")
+            bool,
+            Field(
+                description="they have lasted until the run's end, so there is no healing time",
+                json_schema_extra={"x-optional": True},
+            ),
         ]
     ]
 

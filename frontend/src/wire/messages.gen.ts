@@ -2504,9 +2504,9 @@ export interface RecoveryReading {
   /** how many of the lowest layers have final times */
   final_layers: number;
   /** the end of the fault storms and loss bursts that last now */
-  faults_until_s: number;
+  faults_until_s?: number;
   /** they have lasted until the run's end, so there is no healing time */
-  is_cut_off: boolean;
+  is_cut_off?: boolean;
 }
 
 /** Return to the branch and time at which the latest undo was requested. */

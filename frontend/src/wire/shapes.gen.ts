@@ -400,7 +400,7 @@ export const SHAPES = {
 
   Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "recent_misses": "number", "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
 
-  RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number", "faults_until_s": "number", "is_cut_off": "boolean"},
+  RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number", "faults_until_s": {"any": ["undefined", "number"]}, "is_cut_off": {"any": ["undefined", "boolean"]}},
 
   Redo: {"type": {"is": ["redo"]}, "ref": "number"},
 
