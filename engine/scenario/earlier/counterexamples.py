@@ -1,5 +1,6 @@
-"""Finds the expectation of a counterexample that has no field `expect`."""
+"""Completes the counterexamples of earlier versions, whose files name no version."""
 
+from engine.scenario.earlier.pinned import Document, with_omitted
 from engine.scenario.expectation import NAME, Expectation, Expected
 from engine.scenario.scenario import Scenario
 
@@ -15,6 +16,18 @@ _EXPECTED_BY_KIND: dict[str, Expected] = {
     "never settles": "correct",
 }
 """What a counterexample of 2.1.0 expects, by the kind of failure in its name."""
+
+
+def with_checked_timers(document: Document) -> Document:
+    """Return a counterexample with the declared defaults, for which its deadline holds, and any other document as it is.
+
+    The checker writes that setting since version 3.0.
+    """
+    name = document.get("name")
+    if not (isinstance(name, str) and name.startswith(NAME)):
+        return document
+    is_of_checker = "expect" in document or name.removeprefix(NAME) in _EXPECTED_BY_KIND
+    return with_omitted(document, {"protocol_defaults": "declared"}) if is_of_checker else document
 
 
 def expectation_of(scenario: Scenario) -> Expectation | None:

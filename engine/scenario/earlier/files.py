@@ -4,6 +4,7 @@ from typing import Any, NamedTuple
 
 from engine.documents.limits import MAX_TIME_S
 from engine.radios.ieee802154 import FIXED
+from engine.scenario.earlier.counterexamples import with_checked_timers
 from engine.scenario.earlier.defaults import with_simple_mac
 from engine.scenario.earlier.pinned import Document, from_runs, part_of, runs_of
 from engine.scenario.earlier.stored_runs import as_simulated_by
@@ -29,6 +30,7 @@ def scenario_in(tree: Any) -> Opened:
         return Opened(document, end_s if type(end_s) in (int, float) and 0 < end_s <= MAX_TIME_S else None)
     if not isinstance(tree, dict):
         return Opened(tree)
+    tree = with_checked_timers(tree)
     return Opened(from_runs([with_simple_mac(run) if _has_old_mac(run) else run for run in runs_of(tree)]))
 
 
