@@ -17,8 +17,8 @@ from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.incomparable import incomparable_points
-from engine.sweeps.lasting_faults import is_cut_off, needs_end_of_faults
-from engine.sweeps.metrics import declaration, null_is_unhealed
+from engine.sweeps.lasting_faults import is_cut_off
+from engine.sweeps.metrics import declaration, needs_end_of_faults, null_is_unhealed
 from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.statistics import Pairs, distribution

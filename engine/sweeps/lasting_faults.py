@@ -10,14 +10,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.scenario.scenario import load_event
 from engine.sweeps.grid import Sweep
-from engine.sweeps.metrics import declaration
 
 _PARTS = ("events", "duration_s")
-
-
-def needs_end_of_faults(metric: str) -> bool:
-    """Return whether a metric is a time that counts from the last fault."""
-    return declaration(metric).moment == "healing"
 
 
 def is_cut_off(sweep: Sweep, point: int) -> bool:

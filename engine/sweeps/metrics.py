@@ -56,6 +56,11 @@ def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
     return metric.null_is_worst and is_measured
 
 
+def needs_end_of_faults(metric: str) -> bool:
+    """Return whether a metric is a time that counts from the last fault."""
+    return declaration(metric).moment == "healing"
+
+
 def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
     """Return the names of all metrics that at least one of these protocols has, the common metrics first.
 

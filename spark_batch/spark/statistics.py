@@ -17,8 +17,8 @@ lazy from pyspark.sql import functions as f
 from engine.run.measure.metrics import METRICS
 from engine.sweeps import Sweep
 from engine.sweeps.folder import MIN_FOR_QUANTILES
-from engine.sweeps.lasting_faults import cut_off_points, needs_end_of_faults
-from engine.sweeps.metrics import null_is_unhealed
+from engine.sweeps.lasting_faults import cut_off_points
+from engine.sweeps.metrics import needs_end_of_faults, null_is_unhealed
 from engine.sweeps.student_t import TABLE, beyond_table
 
 QUANTILES = tuple(k / 100 for k in range(101))

@@ -6,8 +6,8 @@ from engine.documents.wording import enumerated, plural
 from engine.sweeps.decision.layout import Layout
 from engine.sweeps.decision.verdict import MARGIN, Candidate, Ruling
 from engine.sweeps.goal import GoalBound, SweepGoal
-from engine.sweeps.lasting_faults import is_cut_off, needs_end_of_faults
-from engine.sweeps.metrics import declaration, null_is_unhealed
+from engine.sweeps.lasting_faults import is_cut_off
+from engine.sweeps.metrics import declaration, needs_end_of_faults, null_is_unhealed
 from engine.sweeps.names import Names
 from engine.sweeps.reach import percent, shortfall
 
