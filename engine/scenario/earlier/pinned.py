@@ -22,13 +22,7 @@ from engine.scenario.scenario import load_scenario
 
 Document: TypeAlias = dict[str, Any]
 
-_LORA = {
-    "preset": "long-fast",
-    "tx_dbm": 22,
-    "measured_tx_dbm": 22,
-    "measured_bandwidth_hz": 250_000,
-    "acks": False,
-}
+_LORA = {"preset": "long-fast", "tx_dbm": 22, "measured_tx_dbm": 22, "measured_bandwidth_hz": 250_000}
 """The settings of LoRa that apply without those of a network's device."""
 
 
@@ -83,14 +77,13 @@ def pinned(document: Document) -> Document:
         ideal = {"radio.kind": "ideal"}
         compared = [with_omitted(run, ideal) if run.get("radio") is not None else run for run in compared]
         document = from_runs([with_omitted(own, ideal), *compared])
-    document = from_runs([_with_own_lora(run, topology) for run in runs_of(document)])
+    document = from_runs([_without_device(run, topology) for run in runs_of(document)])
     return document | {"protocol_defaults": "declared"}
 
 
-def _with_own_lora(run: Document, topology: Source) -> Document:
-    """Return the document or the compared run with LoRa's own settings, and neither ACKs nor those of a device."""
+def _without_device(run: Document, topology: Source) -> Document:
     for radio in radios_of({"radio": run.get("radio")}):
-        chosen = ("acks", *device_settings(topology, radio)) if isinstance(radio, LoRa) else ()
+        chosen = device_settings(topology, radio) if isinstance(radio, LoRa) else {}
         # A written preset replaces the device's whole modulation.
         names = ("preset" if name in Modulation._fields else name for name in chosen)
         run = with_omitted(run, {f"radio.{name}": _LORA[name] for name in names})
@@ -103,3 +96,13 @@ def without_link_selection(document: Document) -> Document:
         if load_scenario(document).without_link_selection().link_selection == "off":
             return document | {"link_selection": "off"}
     return document
+
+
+def without_lora_acks(document: Document) -> Document:
+    """Return the document with `acks` off for each LoRa radio that omits it. The radios must name their kinds."""
+    return from_runs(
+        [
+            with_omitted(run, {"radio.acks": False} if part_of(run, "radio").get("kind") == "lora" else {})
+            for run in runs_of(document)
+        ]
+    )

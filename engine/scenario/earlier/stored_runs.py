@@ -7,13 +7,13 @@ from typing import Any
 from engine import ENGINE_VERSION
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.earlier.movement import with_first_positions
-from engine.scenario.earlier.pinned import part_of, without_link_selection
+from engine.scenario.earlier.pinned import part_of, without_link_selection, without_lora_acks
 from engine.scenario.earlier.recorded import with_recorded_values
 from engine.scenario.earlier.versions import is_before
 from engine.scenario.scenario import Scenario
 
 SELECTS_LINKS_SINCE, CHOOSES_SETTINGS_SINCE = "2.3", "3.0"
-STARTS_STEADY_SINCE = "3.1"
+STARTS_STEADY_SINCE = HAS_LORA_ACKS_SINCE = "3.1"
 
 
 def as_simulated_by(
@@ -26,6 +26,13 @@ def as_simulated_by(
     """
     if is_before(engine, STARTS_STEADY_SINCE):
         document = with_first_positions(document)
+    document = _with_automatic_values(engine, document, automatic)
+    return without_lora_acks(document) if is_before(engine, HAS_LORA_ACKS_SINCE) else document
+
+
+def _with_automatic_values(
+    engine: str, document: dict[str, Any], automatic: Mapping[str, Any] | None
+) -> dict[str, Any]:
     if is_before(engine, CHOOSES_SETTINGS_SINCE):
         document = with_old_defaults(document)
         # Later versions selected links unless a node was mobile. With declared defaults, today's choice is theirs.

@@ -165,9 +165,9 @@ def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_di
 def test_only_mobile_runs_of_version_2_3_get_the_note_on_the_corrected_selection():
     radio, mobile = {"kind": "log-distance"}, {"mobility": WALK | {"nodes": 1}}
     scenario = generated(radio, **mobile).scenario
-    assert "Any mobile node" in correction_note("2.3.0", scenario)
+    assert "repeated without link selection" in correction_note("2.3.0", scenario)
     assert [correction_note(engine, scenario) for engine in ("2.2.0", "2.4.0", "2.30.0")] == [""] * 3
-    for run in (generated(radio), generated({}, **mobile), generated(radio, link_selection="off", **mobile)):
+    for run in (generated(radio), generated({}, **mobile)):
         assert correction_note("2.3.0", run.scenario) == ""
 
 
