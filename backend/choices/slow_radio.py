@@ -56,7 +56,7 @@ def _for_traffic(made: Setup) -> Remedy | None:
     scenario, workload = made.scenario, made.scenario.workload
     # A protocol without periodic messages is ready at once.
     has_start_up = any(layer.every for layer in made.protocol.layers)
-    ready_s = start_up_s(scenario, made.first_network) if has_start_up else 0.0
+    ready_s = start_up_s(scenario, made.first_network, made.protocol) if has_start_up else 0.0
     is_early = any(event.t < ready_s and event.do not in ("subscribe", "note") for event in scenario.events)
     is_hasty = workload is not None and (
         workload.start_s < ready_s or workload.rate_per_s > usual_rate_per_s(scenario.radio)

@@ -13,7 +13,7 @@ from backend.picture import fit
 from engine.commands.plant import Plant
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import Scenario, as_document
 from engine.scenario.schedule import Schedule
 from engine.scenario.share_link import Shared

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from engine.commands.command import Command
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import Scenario
 from engine.scenario.workload import expand
 

@@ -19,7 +19,7 @@ from engine.core.errors import ScenarioError
 from engine.plugins.earlier.names import present_name
 from engine.registry import protocol
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.earlier.rules_3_0.record import record_of
 from engine.scenario.earlier.rules_3_0.times import ends_warmup
 from engine.scenario.earlier.stored_runs import as_simulated_by

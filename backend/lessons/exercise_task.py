@@ -16,7 +16,7 @@ from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.core.promises import CHECKED_NODES, Assumption, Promise, Promises
 from engine.radios.ideal import IdealRadio
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.workload import expand
 

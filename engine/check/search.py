@@ -31,7 +31,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import digest_of, lacks_plugin, protocols
+from engine.run.setup.settled import settled
 from engine.run.setup.setup import Setup
 from engine.scenario.automatic.record import Automatic, automatic_values, with_compared_runs
 from engine.scenario.automatic.shared_times import compared_run
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario
 from engine.scenario.share_link import Shared
 

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
+from engine.run.setup.settled import with_own_times
 from engine.scenario.automatic.shared_times import Times, latest_times, omits_times, pace
-from engine.scenario.automatic.traffic import with_traffic
 from engine.scenario.scenario import Scenario, Settled, load_scenario
 from engine.sweeps.axes import Axis
 
@@ -97,7 +97,7 @@ class SharedTimes:
                 scenario = load_scenario(self._with_area(self._digits(digits, rival), repetition))
                 if omits_times(scenario):
                     build = cache(partial(scenario.network, drawn=False))
-                    yield rival, with_traffic(scenario, networks.setdefault(_links(scenario), build))
+                    yield rival, with_own_times(scenario, networks.setdefault(_links(scenario), build))
 
     @cached_property
     def _values(self) -> dict[int, list[int]]:

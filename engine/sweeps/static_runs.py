@@ -16,9 +16,9 @@ from engine.networks.network import central_node
 from engine.registry import parameters, protocol
 from engine.run.measure.warning_list import as_columns
 from engine.run.setup.checks import with_timers
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.parameters import automatic_parameters
 from engine.scenario.automatic.record import automatic_values
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import Schedule, check_events

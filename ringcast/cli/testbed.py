@@ -16,7 +16,7 @@ from backend.system.terminal import clear_progress, seconds, show_progress
 from engine.control_characters import write_json
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import Scenario
 from ringcast.cli.commands import add_command
 from ringcast.cli.documents import print_notes

@@ -26,7 +26,7 @@ import pytest
 from packaging.version import Version
 
 import ringcast
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import in_full, load_scenario
 from tests.backend.support import Serving, Viewer, wait_for

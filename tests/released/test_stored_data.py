@@ -15,7 +15,7 @@ from backend.jobs import decisions, folders
 from engine.core.errors import ScenarioError
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 from ringcast import read_sweep, register
 from ringcast.cli import main

@@ -68,7 +68,7 @@ class Hurry:
         if run.scenario.warmup_s:
             return run.scenario.warmup_s
         if run.setup not in self._start_ups_s:
-            self._start_ups_s[run.setup] = start_up_s(run.scenario, run.setup.first_network)
+            self._start_ups_s[run.setup] = start_up_s(run.scenario, run.setup.first_network, run.protocol)
         return self._start_ups_s[run.setup]
 
     def limit(self, run: Run, compared: Sequence[Run] = ()) -> float | None:

@@ -38,7 +38,7 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     total = books.counts()
     if total["missed"] <= FEW_MISSED * total["expected"] or not has_start_up(run):
         return []
-    end_s = start_up_s(scenario, run.setup.first_network)
+    end_s = start_up_s(scenario, run.setup.first_network, run.protocol)
     # A fault explains the losses after it.
     faults = (x.t for x in run.disturbances() if x.t > 0 and not isinstance(x, Request | ChangeLinks))
     fault_s = next(faults, float("inf"))

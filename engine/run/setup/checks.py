@@ -12,10 +12,10 @@ from engine.networks.network import Network
 from engine.registry import parameters, protocol
 from engine.run.environment.chosen_nodes import with_ids
 from engine.run.environment.inputs import knows_places
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.link_selection import select_links
 from engine.scenario.automatic.parameters import automatic_parameters, timers
 from engine.scenario.automatic.rivals import check_variants
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import check_events

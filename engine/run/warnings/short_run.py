@@ -15,7 +15,9 @@ def of_short_run(made: Setup) -> list[RunWarning]:
         return []
     start_s = workload.start_s
     # The first condition spares most runs a second survey of their network.
-    if start_s < latest_start_s(scenario) or start_s >= (ready_s := start_up_s(scenario, made.first_network)):
+    if start_s < latest_start_s(scenario) or start_s >= (
+        ready_s := start_up_s(scenario, made.first_network, made.protocol)
+    ):
         return []
     path, end_s = "duration_s", scenario.duration_s
     if workload.end_s is not None and workload.end_s < end_s:

@@ -106,7 +106,7 @@ def early_warnings(made: Setup, scenario: Settled) -> list[RunWarning]:
     name = spec.name_of(Role.QUALITY_IN)
     other_remedy = _TURN_OFF if name in made.selected else f"lower {parameter(name)}"
     advice = Advice("protocol", "link_selection" if name in made.selected else name)
-    ready_s = start_up_s(scenario, made.first_network)
+    ready_s = start_up_s(scenario, made.first_network, made.protocol)
     remedy = f"Publish from {ready_s:g} s on"
     if workload and first_s == max(workload.start_s, scenario.warmup_s):
         advice = Advice("traffic", "start_s")

@@ -11,6 +11,7 @@ web UI. The choices depend on each other in this order:
    `shared_times.py` gives compared runs the times of the run that is ready last.
 4. `parameters.py` and `link_selection.py`: the protocol's timers, route metric, roles and thresholds.
 
+`engine.run.setup.settled` applies the first three steps.
 The last two steps count in the periods that `control_load.py` chooses.
 
 A part of a scenario holds an automatic value like any other, but its `model_fields_set` lists only the written fields

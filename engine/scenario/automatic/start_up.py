@@ -12,7 +12,6 @@ from engine.core.ordered_sum import ordered_sum
 from engine.documents.limits import MAX_TIME_S
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network, central_node, depths
-from engine.registry import protocols
 from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import accepting_periods, thresholds
 from engine.scenario.automatic.parameters import timers
@@ -34,11 +33,13 @@ LEASE_PER_POSITION = "lease_per_position_s"
 """This parameter lengthens a lease for each position of the virtual ring, which has two positions for each node."""
 
 
-def start_up_s(scenario: Scenario, network: Network) -> float:
-    """Return a round time at which the scenario's protocol, with its written timers, delivers to all subscribers."""
+def start_up_s(scenario: Scenario, network: Network, spec: ProtocolSpec | None) -> float:
+    """Return a round time at which the scenario's protocol, with its written timers, delivers to all subscribers.
+
+    Without the protocol's declaration `spec`, written timers are ignored.
+    """
     period_s = period_factor(scenario.radio, network)
-    # An unknown protocol or an invalid value is ignored here, because validation follows.
-    spec = protocols().get(scenario.protocol.name) if scenario.protocol.params else None
+    # An invalid value is ignored here, because validation follows.
     given = {name: x for name, x in scenario.protocol.params.items() if _is_number(x)}
     measuring, used = _measuring(
         scenario, network, given.get(spec.name_of(Role.QUALITY_IN)) if spec else None

@@ -5,8 +5,6 @@ Times are counted in *periods*: the automatic hello period of the built-in proto
 """
 
 from collections.abc import Callable
-from contextlib import suppress
-from functools import cache, partial
 from itertools import count
 from math import ceil, floor, inf
 from typing import Any, cast
@@ -25,8 +23,6 @@ from engine.networks.network import Network
 from engine.radios.radio import Radio
 from engine.scenario.automatic import traces
 from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
-from engine.scenario.automatic.shared_times import latest_times, pacing_rivals
-from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.workload import Workload
 
@@ -42,32 +38,10 @@ HEALING_PERIODS = 100
 """In this time the built-in protocols recover from a fault, and their recovery time becomes final."""
 
 
-def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
-    """Return the scenario with all automatic values but the protocol's parameters, and its initial network.
+def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: Callable[[], float]) -> Settled:
+    """Return the scenario with its automatic times and rate. `ready_s` returns the end of the start-up.
 
-    The times also suit the runs in `compare`. For `drawn`, see Source.build. Raises ScenarioError.
-    """
-    scenario = scenario.with_radio().with_area()
-    network = scenario.network(drawn=drawn)
-    if field := scenario.automatic_field(network):
-        scenario = with_automatic(scenario, mobility=with_automatic(scenario.mobility, **field))
-    alone = [with_traffic(scenario, lambda: network)]
-    for rival in pacing_rivals(scenario):
-        own_network = (
-            (lambda: network) if rival.radio == scenario.radio else partial(rival.network, drawn=False)
-        )
-        with suppress(ScenarioError):  # the rival's own run reports the error
-            alone.append(with_traffic(rival, cache(own_network)))
-    if len(alone) == 1:
-        return alone[0], network
-    times = latest_times(alone)
-    return times.chosen_for(with_traffic(scenario, lambda: network, times.start_s)), network
-
-
-def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: float | None = None) -> Settled:
-    """Return the scenario with its automatic times and rate. `network` is called only if these depend on it.
-
-    `ready_s` replaces the run's own start-up, so that it can wait for its rivals.
+    It and `network` are called only if the result depends on them. Raises ScenarioError.
     """
     radio, workload = scenario.radio, scenario.workload
     duration_s, warmup_s = written(scenario, "duration_s"), written(scenario, "warmup_s")
@@ -75,8 +49,7 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: fl
     # A slow radio has a warm-up even without traffic, because its start-up would dominate the energy.
     has_warmup = start_s is None and (workload is not None or radio.time_scale > 1)
     if start_s is None and (has_warmup or duration_s is None):
-        start_s = start_up_s(scenario, network()) if ready_s is None else ready_s
-        start_s = min(start_s, latest_start_s(scenario))
+        start_s = min(ready_s(), latest_start_s(scenario))
     changes, delay_s = traces.changes_of_traces(scenario), written(scenario, "trace_delay_s")
     if delay_s is None:
         # Without traffic, the traces wait only for an automatic warm-up.

@@ -7,7 +7,8 @@ from backend.choices.remedies import changed
 from backend.choices.unavailable import unavailable
 from backend.settings import Settings
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled, with_live_command
+from engine.run.setup.settled import settled
+from engine.scenario.automatic.traffic import with_live_command
 from engine.scenario.scenario import as_document, load_event, load_scenario
 from tests.backend.choices.pickers import pickers
 

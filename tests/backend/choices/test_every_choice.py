@@ -13,7 +13,7 @@ from backend.live.tracks import size_limits
 from engine.core.errors import ScenarioError
 from engine.registry import BUILT_IN
 from engine.run.run import Run
-from engine.scenario.automatic.traffic import settled
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 from tests.backend.choices.pickers import EXAMPLES, NETWORKS, PLAIN, RADIOS, SETTINGS, pickers, start
 from tests.engine.support import long_unless

@@ -54,7 +54,7 @@ def overloads(asked):
 def test_the_advised_periods_end_the_overload_and_deliver(name):
     (warning,) = overloads(document(name))
     params = {key: float(value) for key, value in re.findall(r"(\w+_\w+) to (\d+(?:\.\d+)?)", warning)}
-    start_s = start_up_s(scenario := load_scenario(document(name)), scenario.network())
+    start_s = start_up_s(scenario := load_scenario(document(name)), scenario.network(), None)
     row = results(play(document(name, params, start_s, 400)))
     assert row["warnings"] is None
     assert not BUILT_IN[name].services or row["delivered"] > 0.9 * row["expected"]

@@ -14,8 +14,8 @@ from engine.mobility.places import Places
 from engine.mobility.steady_state import SteadyState
 from engine.networks.network import linked_within
 from engine.run.run import Run
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import automatic_values
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import as_document, load_scenario
 

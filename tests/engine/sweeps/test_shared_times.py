@@ -6,8 +6,8 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.run.setup.checks import checked
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import written_into
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.sweeps import checks
 from engine.sweeps.growth import growth

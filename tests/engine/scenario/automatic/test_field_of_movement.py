@@ -4,13 +4,13 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import (
     automatic_values,
     values_of_variant,
     with_compared_runs,
     written_into,
 )
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.scenario import as_document, load_scenario
 from engine.scenario.warnings import of_document

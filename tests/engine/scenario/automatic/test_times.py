@@ -8,8 +8,8 @@ from engine.core.errors import ScenarioError
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import written_into
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import as_document, load_scenario
 from tests.engine.scenario.automatic.test_automatic_values import (
