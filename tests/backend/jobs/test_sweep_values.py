@@ -20,7 +20,7 @@ def protocols(*names: str) -> dict[str, Any]:
 
 def test_a_parameter_value_that_conflicts_with_another_parameter_is_reported(server: Serving) -> None:
     path = "protocol.params.forget_s"
-    assert problems(server, path, [{"path": path, "values": [12.5, 25, 50]}]) == [
+    assert problems(server, path, [{"path": path, "values": [3, 25, 50]}]) == [
         "live subscribers would be forgotten between two renewals",
         None,
         None,
