@@ -18,6 +18,7 @@ from tests.released.support import HERE, MODEL_CORRECTIONS, case, frozen
 PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("3.0.0/programs/*.py.txt"))
 COMMANDS = frozen("3.0.0", "programs/commands.json")
 UPGRADES = {
+    "http_api": ('"duration_s": 10}})["error"]', '"duration_s": 0}})["error"]'),
     "python_automatic": (
         """try:
     ringcast.run(**scenario, duration_s=10)
@@ -27,7 +28,7 @@ else:
     raise AssertionError("a run that ends before its automatic start was accepted")
 """,
         'assert any("duration_s" in text for text in ringcast.run(**scenario, duration_s=10).report["warnings"])',
-    )
+    ),
 }
 """The changelog's upgrade step for each program that `corrections.json` lists, as a replacement in its text."""
 
