@@ -56,7 +56,6 @@ class WarningKind(StrEnum):
     # Links and the radio
     UNREACHABLE_NODES = "unreachable-nodes", BY_CASE
     STRICT_THRESHOLD = "strict-threshold", PROTOCOL
-    NO_LINK_SELECTION = "no-link-selection", PROTOCOL
     EARLY_PUBLICATIONS = "early-publications", BY_CASE
     RADIO_RANGE = "radio-range", BY_CASE
     MISSING_LINKS = "missing-links", Advice("radio", "antenna_height_m")

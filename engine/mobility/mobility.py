@@ -71,6 +71,10 @@ class Mobility(Variant):
         """
         return {}
 
+    def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
+        """Count the nodes that move farther than this distance: within this time, or on a path that ends."""
+        return 0
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the paths of all mobile nodes. Raises ScenarioError, for example for an unknown node."""
         raise NotImplementedError

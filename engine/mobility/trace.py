@@ -59,6 +59,16 @@ class Trace(Mobility):
                 if end_s > 0:
                     yield from (end_s,) if self.jumps else (begin_s, end_s)
 
+    def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
+        """Count the nodes that get farther than this distance from their first waypoint, or from where they start."""
+
+        def travels(node: str, stops: Sequence[Stop]) -> bool:
+            v = network.index(node, f"mobility.paths.{node}")
+            x, y = stops[0][1:] if stops[0][0] == 0 else (network.x[v], network.y[v])
+            return any((a - x) * (a - x) + (b - y) * (b - y) > distance_m * distance_m for _, a, b in stops)
+
+        return sum(travels(node, stops) for node, stops in self.paths.items())
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the given paths. Raises ScenarioError for an unknown node or a step back in time."""
         legs = {}

@@ -121,6 +121,10 @@ class Waypoint(Mobility):
         """Return the mobile nodes. Raises ScenarioError."""
         return choose(self.nodes, network, Stream(seed, "walking nodes"), "mobility.nodes")
 
+    def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
+        """Count the nodes that can move farther than this distance within this time. Raises ScenarioError."""
+        return len(self.chosen(network, 0)) if self.speeds[1] * within_s > distance_m else 0
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the paths. Each node has its own random stream, so adding a node does not change the other paths."""
         chosen = self.chosen(network, seed)

@@ -33,6 +33,7 @@ class ProtocolHints(NamedTuple):
     timeout_factor: float = 1.0  # for parameters with the role `timeout`
     values: dict[str, float] = {}  # noqa: RUF012 (by the role of the parameter)
     factors: dict[str, float] = {}  # noqa: RUF012 (by name, for parameters that need another factor)
+    is_quiet: bool = False  # whether protocols should repeat unchanged state only at growing intervals
 
 
 class Radio(Variant):

@@ -79,10 +79,7 @@ def _parameters(
     without_quality_out = parameters(
         spec, {name: x for name, x in given.items() if name != quality_out}, network.ids
     )
-    mobile_nodes = len(scenario.mobility.ways(network, scenario.seed).legs)
-    selected = select_links(
-        scenario, spec, LinkSurvey(network, scenario.radio), without_quality_out, mobile_nodes
-    )
+    selected = select_links(scenario, spec, LinkSurvey(network, scenario.radio), without_quality_out)
     if quality_in not in selected:
         return parameters(spec, given, network.ids)
     try:

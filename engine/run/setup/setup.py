@@ -51,7 +51,7 @@ class Setup:
         self.scenario = scenario
         self.protocol = spec = protocol(scenario.protocol.name)
         ways = scenario.ways(network)
-        self.selected = select_links(scenario, spec, self.survey, values, len(ways.legs))
+        self.selected = select_links(scenario, spec, self.survey, values)
         values |= self.selected
         self.automatic_params = automatic | self.selected
         # Choose the root of the spanning tree and the limit on its depth.

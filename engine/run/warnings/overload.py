@@ -149,7 +149,7 @@ def expected_overload(made: Setup) -> list[RunWarning]:
     if (
         not isinstance(radio, SharedMedium)
         or radio.time_scale == 1
-        or sum(loads.values()) <= most_load(radio)
+        or sum(loads.values()) <= most_load(radio, made.first_network)
     ):
         return []
     name = max(loads, key=loads.__getitem__)
@@ -175,7 +175,7 @@ def _too_short(made: Setup, params: Mapping[str, Any], periods: Collection[Perio
     names = [name for name, x in suited.items() if name in scenario.protocol.params and params[name] < x]
     loads = control_loads(spec, scenario.radio, network, {**params, **suited})
     helps = any(period.name in names for period in periods) and sum(loads.values()) <= most_load(
-        scenario.radio
+        scenario.radio, network
     )
     return list(map(parameter, names)) if helps else []
 

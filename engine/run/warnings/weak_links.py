@@ -1,7 +1,5 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
-from typing import Any
-
 from engine.commands.publish import Publish
 from engine.core.declare import Role
 from engine.core.warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind
@@ -10,7 +8,7 @@ from engine.documents.written import written
 from engine.networks.network import Network
 from engine.run.setup.setup import Setup
 from engine.run.warnings.radio_fit import counted_partitions
-from engine.scenario.automatic.link_selection import STEPS, accepting_periods, select_links
+from engine.scenario.automatic.link_selection import STEPS, accepting_periods
 from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.link_survey import HOPELESS, LUCK, radio_partitions
 from engine.scenario.scenario import Settled
@@ -28,37 +26,18 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
     return made.survey.accepted(quality_in)
 
 
-def _selectable(made: Setup) -> dict[str, Any]:
-    """Return the parameters that automatic link selection has set, or would set if no node were mobile."""
-    if not made.scenario.mobility.moves:
-        return made.selected
-    return select_links(made.scenario, made.protocol, made.survey, made.params, mobile=0)
-
-
 def selection_note(made: Setup) -> str:
-    """What automatic link selection has chosen or, because of mobile nodes, has not chosen; empty: it has no effect."""
-    return in_report(_selection_wording(made))
-
-
-def _selection_wording(made: Setup) -> str:
-    """Return the wording of the `selection_note`, which is also a warning if nodes are mobile."""
-    scenario, chosen = made.scenario, _selectable(made)
-    if not chosen:
+    """Return what automatic link selection has chosen, or "" if it has no effect."""
+    if not made.selected:
         return ""
     values = ", ".join(
-        f"{parameter(name)} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items()
+        f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in made.selected.items()
     )
-    turn_off = _TURN_OFF + either(" in the scenario", "")
-    if scenario.mobility.moves:
-        return (
-            f"Some links are weak, so automatic link selection would set {values}, but it is off because nodes are "
-            "mobile. If only a few nodes move slowly, these parameters can raise the delivery ratio. To hide this "
-            f"warning, {turn_off}"
-        )
     seconds = waiting_s(made)
     waiting = f" Nodes measure even perfect links for about {seconds:,} s, and deliver nothing until then."
     waiting = waiting * bool(seconds) + longer_wait(made)
-    return f"Some links are weak, so automatic link selection has set {values}.{waiting} To turn it off, {turn_off}"
+    turn_off = f"To turn it off, {in_report(_TURN_OFF)} in the scenario"
+    return f"Some links are weak, so automatic link selection has set {values}.{waiting} {turn_off}"
 
 
 def longer_wait(made: Setup) -> str:
@@ -121,12 +100,6 @@ def early_warnings(made: Setup, scenario: Settled) -> list[RunWarning]:
 
 
 def of_links(made: Setup) -> list[RunWarning]:
-    """Return the warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
-    not_selected = "" if made.selected or not made.scenario.mobility.moves else _selection_wording(made)
-    return [*_of_threshold(made), *WarningKind.NO_LINK_SELECTION.of(not_selected)]
-
-
-def _of_threshold(made: Setup) -> list[RunWarning]:
     """Return warnings if weak links, or the threshold that excludes them, make nodes unreachable."""
     name = made.protocol.name_of(Role.QUALITY_IN)
     if name in made.selected:

@@ -6,7 +6,7 @@ web UI. The choices depend on each other in this order:
 1. `../automatic_radio.py`: the radio that the network's data call for.
 2. `../automatic_area.py`: the size of a generated network. `Scenario` imports these two to build its network.
    An omitted field of movement is then the area of that network.
-3. `traffic.py`: the rate and the start of the traffic, the warm-up and the duration.
+3. `rate.py` and `traffic.py`: the rate and the start of the traffic, the warm-up and the duration.
    `start_up.py` estimates when the protocol is ready, and `traces.py` lets traces wait for that.
    `shared_times.py` gives compared runs the times of the run that is ready last.
 4. `parameters.py` and `link_selection.py`: the protocol's timers, route metric, roles and thresholds.

@@ -1,29 +1,44 @@
 """Estimates the air time that periodic messages need before a run starts, and chooses periods that leave room for them.
 
-The frames are those of a network that has settled. `tests/engine/scenario/automatic/test_control_load.py` compares the
-estimate with simulations.
+The frames are those of a network that has settled, but without the savings of `repeat`: a network that cannot carry its
+start-up never settles. `tests/engine/scenario/automatic/test_control_load.py` compares the estimate with simulations.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from engine.core.declare import ProtocolSpec
-from engine.networks.network import Network
+from engine.core.medium.meter import BYTE
+from engine.core.ordered_sum import ordered_sum
+from engine.networks.network import Network, central_node, depths
 from engine.radios.radio import PERIOD_FACTORS, Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.radios.sleep import VALIDATED_LOAD
+from engine.scenario.scenario import Scenario
 
 OVERLOAD = 0.25
 """Periodic messages overload the channel if they need more than this share of the air time around a node."""
+TINY_NODES, TINY_OVERLOAD = 6, 0.8
+"""A network of at most so many nodes has few hidden terminals and short routes, so it bears this larger share."""
+OVERLAY_LOAD = 0.08
+"""The share that an overlay's periods aim at. Its routes crowd the centre, and one lost frame ends a whole lookup."""
+RENEWAL_LOAD = 0.1
+"""The share that it may take to flood every renewal of a subscription."""
+RENEWAL_PERIODS = (2.0, 5.0, 10.0)
+"""All protocols renew their subscriptions after the first of these numbers of periods that keeps to RENEWAL_LOAD."""
 CONTENT_BYTES = 12
 """The content of a typical control frame: a few numbers, or a hello that lists a few neighbours."""
 
 
 class Frames(NamedTuple):
-    """The frames that a node sends in one period of a timer, on average."""
+    """What a node sends in one period of a timer, on average."""
 
     broadcasts: float = 1.0
     unicasts: float = 0.0
+    routed: float = 0.0
+    """Messages to distant nodes, each of which takes several hops."""
+    lookups: float = 0.0
+    """Searches in an overlay, each of which is log₂ n such messages."""
 
 
 _RING, _TREE_NEIGHBOURS, _QUIET = Frames(1, 2), Frames(0, 2), Frames(1 / 16)
@@ -37,26 +52,57 @@ FRAMES: dict[str, dict[str, Frames]] = {
     "source-trees": {"grow_s": Frames(3.5)},  # two frames, which are long because they list all nodes
     "hash": {"look_s": Frames(0, 0.4)},  # the renewals of subscriptions, over several hops
     "mft": {"retry_s": Frames(0, 0.3)},
-    "spine": {"hello_s": Frames(0, 6), "look_s": Frames(0)},
-    "rb": {"stabilise_s": Frames(0, 6)},
+    "spine": {"hello_s": Frames(0, routed=4), "search_s": Frames(0, lookups=0.5), "look_s": Frames(0)},
+    "rb": {
+        "stabilise_s": Frames(0, routed=2),
+        "search_s": Frames(0, lookups=0.7),
+        "fix_s": Frames(0, lookups=2),
+    },
 }
 """The timers of built-in protocols that do not send one broadcast in each period."""
-BUSIEST = Frames(2, 5)
-"""No built-in protocol sends more in one hello period."""
+OVERLAYS = {name for name, timers in FRAMES.items() if any(frames.routed for frames in timers.values())}
+"""The protocols whose periodic messages cross the network."""
+BUSIEST = Frames(3, 2)
+"""No built-in protocol sends more to its neighbours in one hello period."""
 
 
 def period_factor(radio: Radio, network: Network) -> float:
-    """Return the factor for all periods: the radio's own, or more if the network is too dense for that.
+    """Return the factor for the periods of all protocols: the radio's own, or more if the network is too dense for that."""
+    needed = _air_time_s(BUSIEST, radio, network) / most_load(radio)
+    return _first(PERIOD_FACTORS, needed, radio.protocol_hints.period_factor)
 
-    It does not depend on the protocol, because the start of the traffic is counted in these periods.
+
+def own_factor(spec: ProtocolSpec, radio: Radio, network: Network) -> float:
+    """Return the factor for this protocol's periods. An overlay needs longer periods the larger the network is."""
+    common = period_factor(radio, network)
+    if spec.name not in OVERLAYS:
+        return common
+    loads = control_loads(spec, radio, network, {p.name: p.default for p in spec.all_params()})
+    return _first(PERIOD_FACTORS, ordered_sum(loads.values()) / OVERLAY_LOAD, common)
+
+
+def renewal_periods(scenario: Scenario, network: Network) -> float:
+    """Return the hello periods between two renewals of a subscription, which are the same for all protocols.
+
+    Only the workload's subscriptions count, because a live command must not change a parameter.
     """
-    usual = radio.protocol_hints.period_factor
-    needed = min(_air_time_s(BUSIEST, radio, network) / most_load(radio), PERIOD_FACTORS[-1])
-    return usual if needed <= usual else next(factor for factor in PERIOD_FACTORS if factor >= needed)
+    radio, workload = scenario.radio, scenario.workload
+    if workload is None or not radio.shares_medium:
+        return RENEWAL_PERIODS[0]
+    subscriptions = len(workload.chosen_nodes(network, 0)["subscribers"]) * workload.subscriptions
+    needed_s = _air_time_s(Frames(subscriptions), radio, network) / RENEWAL_LOAD
+    return _first(RENEWAL_PERIODS, needed_s / period_factor(radio, network), RENEWAL_PERIODS[0])
 
 
-def most_load(radio: Radio) -> float:
+def _first(values: Sequence[float], needed: float, least: float) -> float:
+    """Return `least` if it is as large as needed, or else the first of the values that is, or else the last."""
+    return least if needed <= least else next((x for x in values if x >= needed), values[-1])
+
+
+def most_load(radio: Radio, network: Network | None = None) -> float:
     """Return the share of the air time that periodic messages may need. Sleeping radios collide only at a wake-up."""
+    if network is not None and network.n <= TINY_NODES:
+        return TINY_OVERLOAD
     return VALIDATED_LOAD if radio.sleeps else OVERLOAD
 
 
@@ -64,10 +110,10 @@ def control_loads(
     spec: ProtocolSpec, radio: Radio, network: Network, params: Mapping[str, Any]
 ) -> dict[str, float]:
     """Return the share of the air time around the busiest node that each timer needs, by the name of its period."""
-    # The first timer of a layer sends its periodic message, and further timers only tidy up.
-    names = dict.fromkeys(next(iter(layer.every.values())) for layer in spec.layers if layer.every)
-    frames = FRAMES.get(spec.name, {})
-    return {name: _air_time_s(frames.get(name, Frames()), radio, network) / params[name] for name in names}
+    # The first timer of a layer sends its periodic message, and most further timers only tidy up.
+    timers = {next(iter(layer.every.values())): Frames() for layer in spec.layers if layer.every}
+    timers |= {name: x for name, x in FRAMES.get(spec.name, {}).items() if name in params}
+    return {name: _air_time_s(frames, radio, network) / params[name] for name, frames in timers.items()}
 
 
 def _air_time_s(frames: Frames, radio: Radio, network: Network) -> float:
@@ -76,5 +122,10 @@ def _air_time_s(frames: Frames, radio: Radio, network: Network) -> float:
         return 0.0
     size = radio.overhead_bytes + CONTENT_BYTES
     broadcast_s, unicast_s = (radio.channel_time_s(size, is_broadcast=x) for x in (True, False))
+    unicast_s += radio.air_time_s(radio.ack_bits // BYTE) if radio.acks else 0.0
+    unicasts = frames.unicasts
+    if far := frames.routed + frames.lookups * (network.n - 1).bit_length():
+        # A route is about as long as the way from the centre to the edge.
+        unicasts += far * max(depths(network.adjacency, [central_node(network)]))
     senders = 1 + max(map(len, network.adjacency))
-    return senders * (frames.broadcasts * broadcast_s + frames.unicasts * unicast_s)
+    return senders * (frames.broadcasts * broadcast_s + unicasts * unicast_s)

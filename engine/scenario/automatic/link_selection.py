@@ -10,7 +10,10 @@ and publications are lost. If the scenario sets no threshold itself, this module
 - A hello timeout that is so long that the links in use rarely time out. If all links are equally weak, as with a uniform
   loss, only the timeout changes.
 
-Nothing is chosen if any node is mobile. Its links would be accepted and dropped so late that many publications are lost.
+If the network needs weak links that never change, a node keeps each link that it has accepted, with the longest timeout.
+Retries get a frame over a weak link, but each dropped link of the tree renumbers the ring.
+
+Nothing is chosen if many nodes travel, because their links end before they are accepted.
 
 The choice depends on the network and the radio at the start, and on the network's trace. It must not depend on the
 commands or on the duration: a session changes both, and its document has to replay the same run. docs/traces.md has the
@@ -23,8 +26,11 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.ordered_sum import ordered_sum
+from engine.layers import fallback_flood
 from engine.layers.neighbourhood import STEP
+from engine.networks.network import Network
 from engine.radios.measured import Measured
+from engine.radios.propagation import CELL_M
 from engine.radios.radio import Radio
 from engine.scenario.link_survey import LUCK, LinkSurvey
 from engine.scenario.scenario import Scenario
@@ -33,22 +39,29 @@ MOST_TIMEOUTS = 0.02
 """How many working links of the whole network may time out in a hello period."""
 LONGEST_TIMEOUT = 6  # times the default: a longer timeout would hide failed nodes for too long
 STEPS = 20  # a threshold is a multiple of 1 / STEPS
+TRAVEL_PERIODS = 100
+"""A node *travels* if it leaves its cell of shadowing within this many periods, which changes all its links."""
+MOST_TRAVELLERS, MOST_WITH_FALLBACK = 0.5, 0.1
+"""The share of travelling nodes up to which links are selected, and that for a protocol that floods if a route breaks."""
+MARGIN = 0.4
+"""Luck admits a weak link above its ratio too: by this share of the ratio's distance from 0 or 1."""
 
 
 def select_links(
-    scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, values: Mapping[str, Any], mobile: int
+    scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, values: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Return the parameters that automatic link selection changes, with their new values.
 
-    `values` has all parameters before the selection, and `mobile` is the number of mobile nodes.
+    `values` has all parameters before the selection.
     """
     given, radio = scenario.protocol.params, scenario.radio
+    has_fallback = fallback_flood.PARAMS[0] in spec.all_params()
     if (
         scenario.link_selection == "off"
         or not scenario.may_have_weak_links
         or not _builds_routes(spec)
         or spec.name_of(Role.QUALITY_IN) in given
-        or mobile > 0
+        or not is_steady(scenario, survey.network, MOST_WITH_FALLBACK if has_fallback else MOST_TRAVELLERS)
     ):
         return {}
     bottlenecks = survey.bottlenecks
@@ -62,9 +75,27 @@ def select_links(
     ]
     # Thresholds also admit some weaker links by luck, and the ratios do not include collisions.
     least_timeout_factor = 1 if not chosen else 3 if radio.shares_medium else 2
+    if chosen and not has_fallback and _needs_lasting_weak_links(scenario, survey):
+        bottleneck, least_timeout_factor = min(bottlenecks), LONGEST_TIMEOUT
+        chosen[spec.name_of(Role.QUALITY_IN)] = _rounded_down(
+            bottleneck + MARGIN * min(bottleneck, 1 - bottleneck)
+        )
+        chosen[spec.name_of(Role.QUALITY_OUT)] = 0.0
     chosen |= _timeout(spec, values, in_use, least_timeout_factor)
     # Parameters that the scenario sets itself are never overridden.
     return {name: x for name, x in chosen.items() if name not in given and x != values.get(name, x)}
+
+
+def is_steady(scenario: Scenario, network: Network, most_travellers: float = MOST_TRAVELLERS) -> bool:
+    """Return whether so few nodes travel that it pays to measure the links."""
+    within_s = TRAVEL_PERIODS * scenario.radio.protocol_hints.period_factor
+    return scenario.mobility.travellers(network, CELL_M, within_s) <= most_travellers * network.n
+
+
+def _needs_lasting_weak_links(scenario: Scenario, survey: LinkSurvey) -> bool:
+    """Return whether routes need weak links whose ratios never change. Declared defaults keep the usual thresholds."""
+    is_lasting = not survey.network.changes and is_steady(scenario, survey.network, 0.0)
+    return scenario.protocol_defaults == "auto" and is_lasting and survey.needs_weak_link(1.0 - LUCK)
 
 
 def flooding_timeout(
@@ -74,8 +105,10 @@ def flooding_timeout(
 
     A node ignores the frames of a neighbour that has timed out. Radios with a shared medium have longer timeouts anyway.
     """
-    is_lossy = scenario.may_have_weak_links and not (scenario.radio.shares_medium or scenario.mobility.moves)
+    is_lossy = scenario.may_have_weak_links and not scenario.radio.shares_medium
     if not is_lossy or scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
+        return {}
+    if not is_steady(scenario, survey.network):
         return {}
     in_use = [list(mean.values()) for mean in survey.means]
     return _timeout(spec, values, in_use, 1)

@@ -12,19 +12,29 @@ from engine.core.errors import ScenarioError
 from engine.core.ordered_sum import ordered_sum
 from engine.core.underlay import ROUTE_METRIC
 from engine.documents.limits import MAX_TIME_S
+from engine.layers.repetition import REPEAT
 from engine.networks.explicit import Explicit
 from engine.networks.mesh import mesh_with
 from engine.networks.network import Network
 from engine.networks.node_choice import ROLE, is_pattern, matches
 from engine.radios.lora import LoRa
 from engine.radios.radio import Radio
-from engine.scenario.automatic.control_load import control_loads, most_load, period_factor
+from engine.scenario.automatic.control_load import (
+    RENEWAL_PERIODS,
+    control_loads,
+    most_load,
+    own_factor,
+    period_factor,
+    renewal_periods,
+)
 from engine.scenario.automatic.link_selection import flooding_timeout
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
-RENEWAL_S = 2.0
-"""All protocols renew or exchange their subscriptions with this period, times the radio's factor."""
+LOSSY_EXPIRY = 3.0
+"""A renewal crosses several links, so where frames get lost, a subscription expires this many times later."""
+QUIET_PERIODS = 16
+"""The value of `repeat` on a radio that asks for rare repetitions."""
 SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
 """These times are timeouts without that role. Each waits for the messages of whichever period the protocol has."""
 OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
@@ -40,11 +50,13 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSur
         return {}
     network = survey.network
     given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
-    chosen: dict[str, Any] = timers(spec, scenario.radio, given, network)
+    chosen: dict[str, Any] = timers(spec, scenario.radio, given, network, renewal_periods(scenario, network))
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.nodes.declares_timers:
         times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
         chosen |= flooding_timeout(scenario, spec, survey, times)
+    if scenario.radio.protocol_hints.is_quiet and REPEAT in declared.values():
+        chosen[REPEAT.name] = QUIET_PERIODS
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
     if declared.keys() >= OF_MANAGED_FLOODING:
@@ -53,25 +65,38 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSur
 
 
 def timers(
-    spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any], network: Network | None = None
+    spec: ProtocolSpec,
+    radio: Radio,
+    given: Mapping[str, Any],
+    network: Network | None = None,
+    renewal: float = RENEWAL_PERIODS[0],
 ) -> dict[str, float]:
-    """Return the times that differ from their declared defaults, and that `given` omits."""
+    """Return the times that differ from their declared defaults, and that `given` omits.
+
+    `renewal` is the number of hello periods between two renewals of a subscription.
+    """
     # A class does not say which of its times are periods, or for which radio its author has chosen them.
     if not spec.nodes.declares_timers:
         return {}
     hints, declared = radio.protocol_hints, {p.name: p for p in spec.all_params()}
-    crowding = 1.0 if network is None else period_factor(radio, network) / hints.period_factor
+    common = hints.period_factor if network is None else period_factor(radio, network)
+    crowding = 1.0 if network is None else own_factor(spec, radio, network) / hints.period_factor
     # A time with a `size`, such as MPL's Imin, follows the radio by its own rule.
     times = {
         name: p
         for name, p in declared.items()
         if p.kind == "float" and p.default and ((p.unit == "s" and not p.size) or name in hints.factors)
     }
-    shortest = {name: _with_common_renewal(p, times) for name, p in times.items()}
-    values = {}
+    values, shortest = {}, {name: p.default for name, p in times.items()}
     for name, p in times.items():
-        usual = hints.timeout_factor if p.role is Role.TIMEOUT or name in SILENCES else hints.period_factor
-        values[name] = shortest[name] * hints.factors.get(name, usual) * crowding
+        if (period := times.get(p.multiple_of, p)).renews:
+            is_lossy_expiry = p is not period and bool(radio.shares_medium or radio.loss or hints.values)
+            shortest[name] = p.default / period.default * RENEWAL_PERIODS[0]
+            values[name] = p.default / period.default * renewal * common * LOSSY_EXPIRY**is_lossy_expiry
+        else:
+            is_timeout = p.role is Role.TIMEOUT or name in SILENCES
+            usual = hints.timeout_factor if is_timeout else hints.period_factor
+            values[name] = p.default * hints.factors.get(name, usual) * crowding
     # A timeout must span as many periods as it does by default, so the omitted one of the two follows the written one.
     for name, p in times.items():
         for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:
@@ -82,12 +107,6 @@ def timers(
         name: min(times[name].hi, float(f"{max(x, shortest[name]):.6g}")) for name, x in values.items()
     }
     return {name: x for name, x in rounded.items() if name not in given and x != times[name].default}
-
-
-def _with_common_renewal(p: Param, times: Mapping[str, Param]) -> float:
-    """Return a time's default, or what it becomes if subscriptions are renewed every RENEWAL_S."""
-    period = times.get(p.multiple_of, p)
-    return float(p.default * RENEWAL_S / period.default if period.renews else p.default)
 
 
 def _seconds(given: Mapping[str, Any], name: str, otherwise: float) -> float:
@@ -103,7 +122,7 @@ def _check_periods(
     declared = spec.all_params()
     loads = control_loads(spec, radio, network, {p.name: chosen.get(p.name, p.default) for p in declared})
     timeouts = (p.name for p in declared if p.multiple_of in loads or p.name in SILENCES)
-    if (load := ordered_sum(loads.values())) > most_load(radio) and given.keys().isdisjoint(
+    if (load := ordered_sum(loads.values())) > most_load(radio, network) and given.keys().isdisjoint(
         [*loads, *timeouts]
     ):
         problem = f"even with long periods, its control messages need about {100 * load:,.0f} % of this radio's air time"

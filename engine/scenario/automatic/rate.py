@@ -14,8 +14,10 @@ from engine.scenario.workload import Workload
 RATE_PER_S = 0.1
 SLEEPING_RATE_PER_S = 0.05
 """A broadcast of a sleeping radio lasts a whole wake-up interval."""
-MOST_LOAD, NEIGHBOURS = 0.2, 10
+MOST_LOAD, NEIGHBOURS = 0.1, 10
 """Flooding all publications may take this share of the air time around a node with this many neighbours."""
+SHORTEST_FRAME_S = 0.005
+"""With its backoff, its ACK and its retries, even a short frame keeps the neighbours waiting for about this long."""
 
 
 def usual_rate_per_s(radio: Radio) -> float:
@@ -29,8 +31,8 @@ def rate_per_s(scenario: Scenario, network: Callable[[], Network]) -> float:
     if scenario.workload is None or not isinstance(radio, SharedMedium):
         return usual
     publishers = _publishers(scenario, scenario.workload, network) or 1
-    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
-    most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers)
+    frame_s = max(SHORTEST_FRAME_S, radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes))
+    most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers) + 1e-12
     rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
     return usual if usual <= most else next(rate for rate in rates if rate <= most)
 

@@ -5,6 +5,7 @@ from typing import Any, NamedTuple, cast
 
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
+from engine.scenario.automatic.control_load import OVERLAYS
 from engine.scenario.automatic.rate import usual_rate_per_s
 from engine.scenario.scenario import Scenario, Settled, Variant
 
@@ -93,7 +94,7 @@ def pace(scenario: Scenario) -> object:
     timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
     return (
         speed if has_plain_links else radio,
-        timers and (protocol.name, timers),
+        (protocol.name, timers) if timers or (radio.shares_medium and protocol.name in OVERLAYS) else None,
         scenario.protocol_defaults,
         scenario.link_selection,
     )

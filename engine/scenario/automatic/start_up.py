@@ -1,7 +1,8 @@
 """Estimates when a run is ready for its traffic.
 
 Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
-The estimate is the same for all protocols, unless the scenario writes longer timers or a threshold for links.
+The estimate is the same for all protocols, unless the scenario writes longer timers or a threshold for links, or an
+overlay needs longer periods.
 """
 
 from math import ceil
@@ -12,8 +13,8 @@ from engine.core.ordered_sum import ordered_sum
 from engine.documents.limits import MAX_TIME_S
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network, central_node, depths
-from engine.scenario.automatic.control_load import period_factor
-from engine.scenario.automatic.link_selection import accepting_periods, thresholds
+from engine.scenario.automatic.control_load import RENEWAL_PERIODS, own_factor, period_factor, renewal_periods
+from engine.scenario.automatic.link_selection import accepting_periods, is_steady, thresholds
 from engine.scenario.automatic.parameters import timers
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
@@ -26,6 +27,8 @@ BY_CHANCE_PERIODS = 50
 """A link at or below the threshold is accepted after a lucky run of hellos. That rarely takes much longer than this."""
 SLEEPING_PERIODS = 70
 """The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance."""
+OVERLAY_PERIODS = 50
+"""An overlay with longer periods of its own needs about this many of them to form."""
 
 FEW_ROUNDS, ROUNDS_PER_HOP = 3, 2
 """A timer takes a few rounds to reach the neighbours. State that spreads hop by hop goes to the centre and back."""
@@ -36,7 +39,7 @@ LEASE_PER_POSITION = "lease_per_position_s"
 def start_up_s(scenario: Scenario, network: Network, spec: ProtocolSpec | None) -> float:
     """Return a round time at which the scenario's protocol, with its written timers, delivers to all subscribers.
 
-    Without the protocol's declaration `spec`, written timers are ignored.
+    Without the protocol's declaration `spec`, its own timers are ignored.
     """
     period_s = period_factor(scenario.radio, network)
     # An invalid value is ignored here, because validation follows.
@@ -46,8 +49,15 @@ def start_up_s(scenario: Scenario, network: Network, spec: ProtocolSpec | None) 
     )
     hops = max(depths(used.adjacency, [central_node(used)]))
     periods = SETTLING_PERIODS + measuring + PERIODS_PER_HOP * hops
+    renewal = renewal_periods(scenario, network)
+    periods += (renewal - RENEWAL_PERIODS[0]) * (FEW_ROUNDS + hops)
     if spec is not None and spec.nodes.declares_timers:
-        longer_s = _longer_s(scenario, spec, network, given)
+        if (
+            scenario.protocol_defaults == "auto"
+            and (own_s := own_factor(spec, scenario.radio, network)) > period_s
+        ):
+            periods = max(periods, OVERLAY_PERIODS * own_s / period_s)
+        longer_s = _longer_s(scenario, spec, network, given, renewal)
         rounds = _rounds(spec, measuring, hops)
         periods += ordered_sum(rounds.get(name, 0.0) * x for name, x in longer_s.items()) / period_s
     # Subscriptions that come after the start-up need at most half as long to spread.
@@ -62,7 +72,7 @@ def _is_number(value: Any) -> TypeGuard[float]:
 
 def _measuring(scenario: Scenario, network: Network, written_in: float | None) -> tuple[float, Network]:
     """Return the periods until nodes have accepted their links, and the network of these links."""
-    radio, is_selected = scenario.radio, scenario.may_have_weak_links and not scenario.mobility.moves
+    radio, is_selected = scenario.radio, scenario.may_have_weak_links and is_steady(scenario, network)
     if not (is_selected or written_in):
         return 0.0, network
     survey = LinkSurvey(network, radio)
@@ -74,13 +84,13 @@ def _measuring(scenario: Scenario, network: Network, written_in: float | None) -
 
 
 def _longer_s(
-    scenario: Scenario, spec: ProtocolSpec, network: Network, given: dict[str, float]
+    scenario: Scenario, spec: ProtocolSpec, network: Network, given: dict[str, float], renewal: float
 ) -> dict[str, float]:
     """Return by how much each time exceeds the value for which the estimate allows anyway."""
     radio, period_s = scenario.radio, period_factor(scenario.radio, network)
     declared = {p.name: p for p in spec.all_params() if p.unit == "s" and p.default}
-    automatic = timers(spec, radio, {}, network)
-    following = timers(spec, radio, given, network) if scenario.protocol_defaults == "auto" else {}
+    automatic = timers(spec, radio, {}, network, renewal)
+    following = timers(spec, radio, given, network, renewal) if scenario.protocol_defaults == "auto" else {}
     values = {name: p.default for name, p in declared.items()} | following | given
     forget = declared.get(spec.name_of(Role.FORGET))
     if forget is not None and forget.multiple_of in declared:
