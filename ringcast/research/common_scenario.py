@@ -30,5 +30,14 @@ SETTINGS: dict[str, dict[str, Any]] = {
     "64 nodes": {"topology.n": 64},
     "Twice the neighbours": {"topology.mean_degree": 12},
     COLLIDING: {"radio": {"kind": "unit-disk"}},
-    WALKING: {"mobility": {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100}},
+    WALKING: {
+        "topology.allow_disconnected": True,
+        "mobility": {
+            "kind": "waypoint",
+            "speed_m_per_s": 1,
+            "width_m": 100,
+            "height_m": 100,
+            "steady_start": False,
+        },
+    },
 }

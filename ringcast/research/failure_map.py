@@ -33,6 +33,7 @@ BASE = {
     "topology": {"kind": "builtin", "name": "leipzig"},
     "radio": {"kind": "ideal", "delay_s": 0.12},
     "protocol": {"name": "psvr"},
+    "protocol_defaults": "declared",
     "workload": {
         "publishers": ["114", "6", "92"],
         "subscribers": SUBSCRIBERS,

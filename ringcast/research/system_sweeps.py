@@ -119,7 +119,11 @@ SETTINGS = {
     ALL_WALK: Setting(
         "All protocols where everybody walks",
         "All nodes mobile",
-        {"mobility": WALK, "duration_s": RESTLESS_S},
+        {
+            "topology.allow_disconnected": True,
+            "mobility": WALK | {"steady_start": False},
+            "duration_s": RESTLESS_S,
+        },
     ),
     RADIO: Setting(
         "All protocols on IEEE 802.15.4",

@@ -35,6 +35,7 @@ ONLY_PYTHON_3_11 = "sys.version_info[:2] == (3, 11)"
 """The condition under which a program reproduces a pickled protocol. Since 3.0.0, every version of Python can."""
 _DECLARED = '"protocol_defaults": "declared"'
 OLD_DEFAULTS = {
+    'protocol="psvr", duration_s=90': f'protocol="psvr", **{{{_DECLARED}}}, duration_s=90',
     '"workload": {"subscribers": 3}}': '"workload": {"subscribers": 3, "start_s": 30}}',
     "workload=workload, duration_s=200": f'**{{"workload": workload | {{"start_s": 30}}, {_DECLARED}}}, duration_s=200',
     '"n": 3}, events=events, **lora': '"n": 3, "link_m": 750}, events=events, **lora',
@@ -42,7 +43,7 @@ OLD_DEFAULTS = {
     'radio={"kind": "lora"}': f'radio={{"kind": "lora", "preset": "long-fast", "tx_dbm": 22}}, **{{{_DECLARED}}}',
     'load_scenario(saved["scenario"])': f'load_scenario(saved["scenario"] | {{{_DECLARED}}})',
 }
-"""The replacements with which the programs write the defaults that they have relied on before 3.0.0."""
+"""The replacements with which the programs write the defaults that they have relied on."""
 
 
 def upgraded_program(folder, version):
