@@ -72,7 +72,7 @@ class Mobility(Variant):
         return {}
 
     def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
-        """Count the nodes that move farther than this distance: within this time, or on a path that ends."""
+        """Count the nodes that move farther than this distance within this time. Raises ScenarioError."""
         return 0
 
     def ways(self, network: Network, seed: int) -> Ways:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from math import inf
+from math import inf, sqrt
 from typing import Annotated, Literal, TypeAlias
 
 from pydantic import Field
@@ -60,12 +60,13 @@ class Trace(Mobility):
                     yield from (end_s,) if self.jumps else (begin_s, end_s)
 
     def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
-        """Count the nodes that get farther than this distance from their first waypoint, or from where they start."""
+        """Count the nodes that get this far from their start, and are at times fast enough to do so within this time."""
 
         def travels(node: str, stops: Sequence[Stop]) -> bool:
             v = network.index(node, f"mobility.paths.{node}")
-            x, y = stops[0][1:] if stops[0][0] == 0 else (network.x[v], network.y[v])
-            return any((a - x) * (a - x) + (b - y) * (b - y) > distance_m * distance_m for _, a, b in stops)
+            path = stops if stops[0][0] == 0 else ((0.0, network.x[v], network.y[v]), *stops)
+            is_fast = any(_metres(a, b) * within_s > distance_m * (b[0] - a[0]) for a, b in pairwise(path))
+            return is_fast and any(_metres(path[0], stop) > distance_m for stop in stops)
 
         return sum(travels(node, stops) for node, stops in self.paths.items())
 
@@ -86,6 +87,11 @@ class Trace(Mobility):
         stops_x, stops_y = zip(*((x, y) for stops in self.paths.values() for _, x, y in stops), strict=True)
         x, y = (*network.x, *stops_x), (*network.y, *stops_y)
         return Ways(self.step_s, legs, ((min(x), min(y)), (max(x), max(y))))
+
+
+def _metres(a: Stop, b: Stop) -> float:
+    dx, dy = b[1] - a[1], b[2] - a[2]
+    return sqrt(dx * dx + dy * dy)
 
 
 def delayed(ways: Ways, delay_s: float) -> Ways:

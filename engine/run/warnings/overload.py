@@ -24,7 +24,7 @@ from engine.run.setup.setup import Setup
 from engine.run.simulation.energy import RadioUse, radio_use, read_meter
 from engine.run.simulation.simulation import Simulation
 from engine.run.warnings.periodic_sends import Period, Periods
-from engine.scenario.automatic.control_load import OVERLOAD, control_loads, most_load
+from engine.scenario.automatic.control_load import OVERLOAD, bearable_load, control_loads
 from engine.scenario.automatic.parameters import timers
 
 TARGET = 0.05
@@ -149,7 +149,7 @@ def expected_overload(made: Setup) -> list[RunWarning]:
     if (
         not isinstance(radio, SharedMedium)
         or radio.time_scale == 1
-        or sum(loads.values()) <= most_load(radio, made.first_network)
+        or sum(loads.values()) <= bearable_load(spec, radio, made.first_network)
     ):
         return []
     name = max(loads, key=loads.__getitem__)
@@ -174,8 +174,8 @@ def _too_short(made: Setup, params: Mapping[str, Any], periods: Collection[Perio
     suited = timers(spec, scenario.radio, {}, network)
     names = [name for name, x in suited.items() if name in scenario.protocol.params and params[name] < x]
     loads = control_loads(spec, scenario.radio, network, {**params, **suited})
-    helps = any(period.name in names for period in periods) and sum(loads.values()) <= most_load(
-        scenario.radio, network
+    helps = any(period.name in names for period in periods) and sum(loads.values()) <= bearable_load(
+        spec, scenario.radio, network
     )
     return list(map(parameter, names)) if helps else []
 

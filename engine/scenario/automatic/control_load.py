@@ -22,6 +22,8 @@ TINY_NODES, TINY_OVERLOAD = 6, 0.8
 """A network of at most so many nodes has few hidden terminals and short routes, so it bears this larger share."""
 OVERLAY_LOAD = 0.08
 """The share that an overlay's periods aim at. Its routes crowd the centre, and one lost frame ends a whole lookup."""
+SLEEPING_OVERLAY = 0.2
+"""The share that an overlay bears on sleeping radios, where all frames for a node meet at its wake-up."""
 RENEWAL_LOAD = 0.1
 """The share that it may take to flood every renewal of a subscription."""
 RENEWAL_PERIODS = (2.0, 5.0, 10.0)
@@ -68,7 +70,7 @@ BUSIEST = Frames(3, 2)
 
 def period_factor(radio: Radio, network: Network) -> float:
     """Return the factor for the periods of all protocols: the radio's own, or more if the network is too dense for that."""
-    needed = _air_time_s(BUSIEST, radio, network) / most_load(radio)
+    needed = _air_time_s(BUSIEST, radio, network) / _most_load(radio)
     return _first(PERIOD_FACTORS, needed, radio.protocol_hints.period_factor)
 
 
@@ -99,11 +101,16 @@ def _first(values: Sequence[float], needed: float, least: float) -> float:
     return least if needed <= least else next((x for x in values if x >= needed), values[-1])
 
 
-def most_load(radio: Radio, network: Network | None = None) -> float:
-    """Return the share of the air time that periodic messages may need. Sleeping radios collide only at a wake-up."""
-    if network is not None and network.n <= TINY_NODES:
-        return TINY_OVERLOAD
+def _most_load(radio: Radio) -> float:
+    """Return the share of the air time that messages to neighbours may need. Sleeping radios collide only at a wake-up."""
     return VALIDATED_LOAD if radio.sleeps else OVERLOAD
+
+
+def bearable_load(spec: ProtocolSpec, radio: Radio, network: Network) -> float:
+    """Return the share of the air time beyond which this protocol's periodic messages keep it from working."""
+    if network.n <= TINY_NODES:
+        return TINY_OVERLOAD
+    return SLEEPING_OVERLAY if radio.sleeps and spec.name in OVERLAYS else _most_load(radio)
 
 
 def control_loads(

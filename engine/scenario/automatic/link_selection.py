@@ -13,7 +13,7 @@ and publications are lost. If the scenario sets no threshold itself, this module
 If the network needs weak links that never change, a node keeps each link that it has accepted, with the longest timeout.
 Retries get a frame over a weak link, but each dropped link of the tree renumbers the ring.
 
-Nothing is chosen if many nodes travel, because their links end before they are accepted.
+Nothing is chosen if most nodes move fast, because their links end before they are accepted.
 
 The choice depends on the network and the radio at the start, and on the network's trace. It must not depend on the
 commands or on the duration: a session changes both, and its document has to replay the same run. docs/traces.md has the
@@ -26,6 +26,7 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.ordered_sum import ordered_sum
+from engine.core.promises import Promise
 from engine.layers import fallback_flood
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
@@ -39,10 +40,10 @@ MOST_TIMEOUTS = 0.02
 """How many working links of the whole network may time out in a hello period."""
 LONGEST_TIMEOUT = 6  # times the default: a longer timeout would hide failed nodes for too long
 STEPS = 20  # a threshold is a multiple of 1 / STEPS
-TRAVEL_PERIODS = 100
-"""A node *travels* if it leaves its cell of shadowing within this many periods, which changes all its links."""
-MOST_TRAVELLERS, MOST_WITH_FALLBACK = 0.5, 0.1
-"""The share of travelling nodes up to which links are selected, and that for a protocol that floods if a route breaks."""
+MEASURING_PERIODS, MOST_FAST = 35, 0.5
+"""Links are selected unless more than this share of the nodes crosses the radio's range within so many periods."""
+TRAVEL_PERIODS, MOST_TRAVELLING = 100, 0.1
+"""A protocol that floods when a route breaks is better off without thresholds if more nodes move that soon."""
 MARGIN = 0.4
 """Luck admits a weak link above its ratio too: by this share of the ratio's distance from 0 or 1."""
 
@@ -61,7 +62,8 @@ def select_links(
         or not scenario.may_have_weak_links
         or not _builds_routes(spec)
         or spec.name_of(Role.QUALITY_IN) in given
-        or not is_steady(scenario, survey.network, MOST_WITH_FALLBACK if has_fallback else MOST_TRAVELLERS)
+        or not links_last(scenario, survey.network)
+        or (has_fallback and _travelling(scenario, survey.network) > MOST_TRAVELLING)
     ):
         return {}
     bottlenecks = survey.bottlenecks
@@ -86,32 +88,45 @@ def select_links(
     return {name: x for name, x in chosen.items() if name not in given and x != values.get(name, x)}
 
 
-def is_steady(scenario: Scenario, network: Network, most_travellers: float = MOST_TRAVELLERS) -> bool:
-    """Return whether so few nodes travel that it pays to measure the links."""
+def links_last(scenario: Scenario, network: Network) -> bool:
+    """Return whether it pays to measure links, because most nodes stay within range of their neighbours meanwhile."""
+    radio = scenario.radio
+    if not scenario.mobility.moves:
+        return True
+    range_m = radio.range_m() or network.range_m or CELL_M
+    within_s = MEASURING_PERIODS * radio.protocol_hints.period_factor
+    return scenario.mobility.travellers(network, range_m, within_s) <= MOST_FAST * network.n
+
+
+def _travelling(scenario: Scenario, network: Network) -> float:
+    """Return the share of the nodes that leave their cell of shadowing now and then, which changes all their links."""
     within_s = TRAVEL_PERIODS * scenario.radio.protocol_hints.period_factor
-    return scenario.mobility.travellers(network, CELL_M, within_s) <= most_travellers * network.n
+    return scenario.mobility.travellers(network, CELL_M, within_s) / network.n
 
 
 def _needs_lasting_weak_links(scenario: Scenario, survey: LinkSurvey) -> bool:
     """Return whether routes need weak links whose ratios never change. Declared defaults keep the usual thresholds."""
-    is_lasting = not survey.network.changes and is_steady(scenario, survey.network, 0.0)
+    is_lasting = not survey.network.changes and not _travelling(scenario, survey.network)
     return scenario.protocol_defaults == "auto" and is_lasting and survey.needs_weak_link(1.0 - LUCK)
 
 
-def flooding_timeout(
+def timeout_on_all_links(
     scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, values: Mapping[str, Any]
 ) -> dict[str, float]:
-    """Return a longer hello timeout for a protocol that uses all links, or {}. `values` has its timers.
+    """Return a longer timeout for a protocol that uses all links, or {}. `values` has its timers.
 
-    A node ignores the frames of a neighbour that has timed out. Radios with a shared medium have longer timeouts anyway.
+    A node ignores a neighbour that has timed out. The longer timeouts of a shared medium suffice, unless the protocol
+    assumes a static tree of brokers, and never repairs its routes. Mobile clients must soon notice a lost broker.
     """
-    is_lossy = scenario.may_have_weak_links and not scenario.radio.shares_medium
-    if not is_lossy or scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
+    if scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
         return {}
-    if not is_steady(scenario, survey.network):
+    if scenario.radio.shares_medium:
+        never_repairs = spec.promises is not None and Promise.LINK_FAILS in spec.promises.weaknesses
+        is_still = never_repairs and not _travelling(scenario, survey.network)
+        return _timeout(spec, values, [], LONGEST_TIMEOUT, Role.SILENCE) if is_still else {}
+    if not scenario.may_have_weak_links or not links_last(scenario, survey.network):
         return {}
-    in_use = [list(mean.values()) for mean in survey.means]
-    return _timeout(spec, values, in_use, 1)
+    return _timeout(spec, values, [list(mean.values()) for mean in survey.means], 1)
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:
@@ -153,14 +168,18 @@ def _rounded_down(share: float) -> float:
 
 
 def _timeout(
-    spec: ProtocolSpec, values: Mapping[str, Any], in_use: list[list[float]], least: int
+    spec: ProtocolSpec,
+    values: Mapping[str, Any],
+    in_use: list[list[float]],
+    least: int,
+    role: Role = Role.TIMEOUT,
 ) -> dict[str, float]:
-    """Return the hello timeout parameter with which the links `in_use` rarely time out, or {} if it need not rise.
+    """Return the timeout with this role, with which the links `in_use` rarely time out, or {} if it need not rise.
 
     The value is the smallest sufficient multiple of the default, from `least` to LONGEST_TIMEOUT times.
     """
     declared = {p.name: p for p in spec.all_params()}
-    timeout = declared.get(spec.name_of(Role.TIMEOUT))
+    timeout = declared.get(spec.name_of(role))
     if timeout is None or timeout.multiple_of not in declared:
         return {}
     # The timeout is declared as a multiple of the hello period.

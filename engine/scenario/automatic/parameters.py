@@ -21,13 +21,13 @@ from engine.radios.lora import LoRa
 from engine.radios.radio import Radio
 from engine.scenario.automatic.control_load import (
     RENEWAL_PERIODS,
+    bearable_load,
     control_loads,
-    most_load,
     own_factor,
     period_factor,
     renewal_periods,
 )
-from engine.scenario.automatic.link_selection import flooding_timeout
+from engine.scenario.automatic.link_selection import timeout_on_all_links
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -54,7 +54,7 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSur
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.nodes.declares_timers:
         times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
-        chosen |= flooding_timeout(scenario, spec, survey, times)
+        chosen |= timeout_on_all_links(scenario, spec, survey, times)
     if scenario.radio.protocol_hints.is_quiet and REPEAT in declared.values():
         chosen[REPEAT.name] = QUIET_PERIODS
     if spec.has_routing:
@@ -122,9 +122,9 @@ def _check_periods(
     declared = spec.all_params()
     loads = control_loads(spec, radio, network, {p.name: chosen.get(p.name, p.default) for p in declared})
     timeouts = (p.name for p in declared if p.multiple_of in loads or p.name in SILENCES)
-    if (load := ordered_sum(loads.values())) > most_load(radio, network) and given.keys().isdisjoint(
-        [*loads, *timeouts]
-    ):
+    if (load := ordered_sum(loads.values())) > bearable_load(
+        spec, radio, network
+    ) and given.keys().isdisjoint([*loads, *timeouts]):
         problem = f"even with long periods, its control messages need about {100 * load:,.0f} % of this radio's air time"
         faster = "a faster radio.preset" if isinstance(radio, LoRa) else "a faster radio"
         allowed = (

@@ -14,7 +14,7 @@ from engine.documents.limits import MAX_TIME_S
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network, central_node, depths
 from engine.scenario.automatic.control_load import RENEWAL_PERIODS, own_factor, period_factor, renewal_periods
-from engine.scenario.automatic.link_selection import accepting_periods, is_steady, thresholds
+from engine.scenario.automatic.link_selection import accepting_periods, links_last, thresholds
 from engine.scenario.automatic.parameters import timers
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
@@ -25,8 +25,11 @@ ACCEPTING_FACTOR = 1.5
 """Imperfect links take longer to be accepted than perfect links."""
 BY_CHANCE_PERIODS = 50
 """A link at or below the threshold is accepted after a lucky run of hellos. That rarely takes much longer than this."""
-SLEEPING_PERIODS = 70
-"""The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance."""
+SLEEPING_PERIODS, SLEEPING_PER_NODE = (70, 300), 1.5
+"""The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance.
+
+Each link that comes late may renumber the ring, so the wait grows with the nodes, between these two bounds.
+"""
 OVERLAY_PERIODS = 50
 """An overlay with longer periods of its own needs about this many of them to form."""
 
@@ -72,14 +75,16 @@ def _is_number(value: Any) -> TypeGuard[float]:
 
 def _measuring(scenario: Scenario, network: Network, written_in: float | None) -> tuple[float, Network]:
     """Return the periods until nodes have accepted their links, and the network of these links."""
-    radio, is_selected = scenario.radio, scenario.may_have_weak_links and is_steady(scenario, network)
+    radio, is_selected = scenario.radio, scenario.may_have_weak_links and links_last(scenario, network)
     if not (is_selected or written_in):
         return 0.0, network
     survey = LinkSurvey(network, radio)
     quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0) if is_selected else 0.0
     quality_in = max(quality_in, written_in or 0.0)
     is_weak = quality_in and scenario.may_have_weak_links and survey.needs_weak_link(quality_in)
-    by_chance = SLEEPING_PERIODS if quality_in and radio.sleeps else BY_CHANCE_PERIODS if is_weak else 0
+    by_chance: float = BY_CHANCE_PERIODS if is_weak else 0
+    if quality_in and radio.sleeps:
+        by_chance = min(max(SLEEPING_PERIODS[0], SLEEPING_PER_NODE * network.n), SLEEPING_PERIODS[1])
     return max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance), survey.accepted(quality_in)
 
 
