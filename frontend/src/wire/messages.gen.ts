@@ -3665,7 +3665,7 @@ export interface WarningDetail {
   form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
   /** the setting to change in `form`; null: no single setting */
   field: string | null;
-  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'early-publications' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'healing-not-final' | 'healing-overlaps';
+  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'early-publications' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'healing-not-final' | 'healing-overlaps';
   /** what it concerns, such as the table that has overflowed; may be empty */
   subject: string;
   /** identifies the warning within its run, while the numbers in its text change */
