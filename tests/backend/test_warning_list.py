@@ -90,7 +90,6 @@ ONE_DELIVERY = [subscribe("2"), publish("0", 4)]
 LOAD = {"publishers": ["0"], "subscribers": ["2"], "subscribe_s": 0, "start_s": 3}
 LORA, SLOW = {"kind": "lora", "shadowing_db": 0}, {"kind": "unit-disk", "bitrate_bps": 20_000}
 
-MOVES = {"kind": "trace", "paths": {"2": [[0, 20, 0], [100, 21, 0]]}}
 ROUTERS = {"kind": "explicit", "nodes": explicit(10)["nodes"], "range_m": 12}
 TRACE = {"ratios": [[[0, 1, 1], [100, 0, 0]], [[0, 1, 1]]]}
 DROP = {"t": 0.5, "do": "drop-message", "from": "0", "to": "1", "message": "PUB"}
@@ -118,7 +117,6 @@ CASES = {
     Kind.REORDERING: line("simple-routing", radio={"kind": "ideal", "order": "random"}),
     Kind.UNREACHABLE_NODES: measured(0.1, "flooding"),
     Kind.STRICT_THRESHOLD: measured(0.5, params={"quality_in": 0.9, "quality_out": 0.8}),
-    Kind.NO_LINK_SELECTION: line("psvr", topology=ROUTERS, radio={"loss": 0.3}, mobility=MOVES),
     Kind.EARLY_PUBLICATIONS: measured(1, events=[publish("0", 0.5)], params={"quality_in": 0.9}),
     Kind.RADIO_RANGE: line("silent", topology=explicit(90_000, unit="m", links=[]), radio=LORA),
     Kind.MISSING_LINKS: line(
@@ -134,7 +132,7 @@ CASES = {
     Kind.LONG_FRAMES: one_percent(payload_bytes=250),
     Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6, params={"hello_s": 1}),
     Kind.NO_CARRIER_SENSE: line("listens", radio={"kind": "unit-disk", "carrier_sense": False}),
-    Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m", links=[]), radio=LORA),
+    Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m", links=[]), radio=LORA | {"acks": False}),
     Kind.NO_EFFECT: line(events=[DROP]),
     Kind.UNTRACED: line("batches", [publish("0", 0.5)]),
     Kind.DUTY_CYCLE: one_percent(duty_cycle=0.005),
@@ -271,7 +269,7 @@ def test_a_session_and_its_report_read_the_same_current_warnings(server, monkeyp
     ("protocol", "radio"),
     [
         ("listens", {"kind": "unit-disk"}),
-        ("retries", LORA | {"acks": True}),
+        ("retries", LORA),
         ("retries", {"kind": "ideal"}),
         ("silent", LORA | {"carrier_sense": False}),
     ],

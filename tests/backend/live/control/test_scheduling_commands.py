@@ -44,7 +44,7 @@ def test_a_warning_appears_when_drop_message_in_the_scenario_finds_no_message(se
 
 
 def test_the_warning_about_an_event_after_the_scenario_end_disappears_once_the_event_has_run(server):
-    document = flood(*({"t": t, "do": "note", "text": "note"} for t in (40, 1, 2)))
+    document = flood(*({"t": t, "do": "set-loss", "loss": 0} for t in (40, 1, 2)))
     with server.viewer(server.create(**document)) as viewer:
         assert "comes after the end" in play_to(viewer, 25)["warnings"][0]
         assert play_to(viewer, 41)["warnings"] == []

@@ -19,7 +19,7 @@ def test_viewers_get_the_written_document_and_follow_its_automatic_values(server
         assert welcome["automatic"] == {"radio.kind": "ideal", **times}
         assert {"seed": 1, "radio.loss": 0, "workload.channels": 1}.items() <= welcome["defaults"].items()
         assert "workload.rate_per_s" not in welcome["defaults"]
-        owner.send(type="command", ref=1, event={"do": "fail-node", "node": "0"})
+        owner.send(type="command", ref=1, event={"do": "publish", "node": "0", "channel": "c1"})
         assert owner.until("automatic")["values"] == {"warmup_s": 0}
         owner.send(type="undo", ref=2)
         assert owner.until("automatic")["values"] == {"warmup_s": 40}

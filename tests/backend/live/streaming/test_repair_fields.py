@@ -47,7 +47,7 @@ def test_psvr_shows_its_timers_with_the_values_of_the_run():
         "Update the neighbours": [("hellos every", 1), ("timeout", 3.2)],
         "Repair the tree": [("beacons every", 1)],
         "Renumber the ring": [("positions every", 1)],
-        "Update the routes": [("leases every", 5), ("entries expire after", 25)],
+        "Update the routes": [("leases every", 5), ("entries expire after", 12.5)],
     }
 
 
