@@ -43,6 +43,7 @@
     return {
       scenario,
       protocol,
+      isEdited: Boolean(run.edited),
       protocols: withEdited(draft.protocols),
       schema,
       judged: protocol.wholly_judged,

@@ -73,7 +73,7 @@ export function failureQuestion(situation: Situation): Question {
   const setting = settingOf(situation)
   const roles = listedRoles(situation, setting)
   // The publications begin with the failure, so none of them is on its way to the node that fails.
-  const timing = timingOf(situation, setting)
+  const timing = timingOf(situation, setting, roles)
   const [t, span] = [timing.start, probingS(timing, setting)]
   const { events = [], ...rest } = withTraffic(situation, setting, roles, span).base
   const baseline = { t, do: 'note' as const, text: 'No node fails.' }

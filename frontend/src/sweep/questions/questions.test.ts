@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { questionsAbout } from './questions'
+import type { Situation } from './situation'
 import { situationOf } from './situationFixture'
 
 const pair = (fields: Partial<Scenario>, declared: Partial<Protocol> = {}) =>
@@ -56,4 +57,19 @@ it('a fault comes at the latest automatic start, and its question is left out if
   expect(healing(ranges)?.document.base.events).toMatchObject([{ do: 'fail-node', t: 50 }])
   expect(healing(ranges)?.varies).toMatch(/fails at 50 s .* at least 290 s to heal/)
   expect(healing({})).toBeUndefined()
+})
+
+it.each([
+  [false, 430],
+  [true, 40],
+])('a fault waits for written timers, unless the code is edited (%s)', (isEdited, t) => {
+  const protocol = { name: 'psvr', params: { lease_s: 120 } }
+  const declared = { name: 'psvr', params: [{ name: 'lease_s', kind: 'float' }] } as Partial<Protocol>
+  const automaticOf: Situation['automaticOf'] = ({ base }) => {
+    const start = base.protocol.params?.['lease_s'] ? 430 : 40
+    return { 'workload.start_s': [start], duration_s: [start + 300], 'workload.rate_per_s': [0.1] }
+  }
+  const questions = questionsAbout({ ...pair({ protocol }, declared), judged: true, isEdited, automaticOf })
+  const healing = questions.find(({ document }) => /heal/.test(document.name))
+  expect(healing?.document.base.events).toMatchObject([{ do: 'fail-node', t }])
 })

@@ -23,7 +23,7 @@ import { USUAL_NODES, generated, isMobile, publishes, radioSchema, risksMessageS
 import { onRandomNetworks, settingOf, withoutLoss } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
-import { seedsFor, timingOf, workOf } from './timing'
+import { seedsFor, timingOf, workOf, writesTimers } from './timing'
 
 export interface Question {
   /** What varies, in one sentence. */
@@ -126,7 +126,10 @@ function healingByProtocol(situation: Situation): Question | null {
   const protocols = contenders.map((contender) => contender.protocol)
   const fault = setting.own ? faultOf(situation, protocols) : RANDOM_FAILURE
   const roles = rolesOf(situation, setting, { at: fault.at })
-  const { base, t, healing, note } = withFault(situation, setting, protocols, roles, fault)
+  // The rivals share the latest of their starts.
+  const timed = situation.isEdited ? [] : contenders.filter((c) => writesTimers(c.protocol, c.value))
+  const axes = timed.length ? [axisOfOptions('protocol', timed)] : []
+  const { base, t, healing, note } = withFault(situation, setting, protocols, roles, fault, axes)
   const name = `Which protocol heals fastest after ${fault.after}?`
   const work = contenders.length * workOf(setting)
   const axis = axisOfOptions('protocol', contenders)
@@ -249,7 +252,7 @@ export function withTraffic(
 ): { base: Scenario; note: string } {
   const name = roles.note ? { name: nameOf(setting, roles) } : {}
   if (!publishes(situation.protocol)) return { base: { ...setting.scenario, ...name }, note: '' }
-  const { note, ...traffic } = trafficOf(roles, () => timingOf(situation, setting), span)
+  const { note, ...traffic } = trafficOf(roles, () => timingOf(situation, setting, roles), span)
   return { base: { ...setting.scenario, ...name, ...traffic }, note }
 }
 
@@ -265,7 +268,7 @@ function withFault(
   fault: Fault,
   axes: ListAxis[] = [],
 ): { base: Scenario; t: number; healing: number; note: string } {
-  const timing = timingOf(situation, setting, axes)
+  const timing = timingOf(situation, setting, roles, axes)
   const { events, over } = scheduled(fault, timing.start)
   const { note, ...traffic } = protocols.every(publishes)
     ? trafficOf(roles, () => timing, probingS(timing, setting))

@@ -10,6 +10,8 @@ import type { SweepDocument } from '../document'
 export interface Situation {
   scenario: Scenario
   protocol: Protocol
+  /** The protocol is edited code, which only this browser has. */
+  isEdited?: boolean
   /** All protocols of the server. */
   protocols: readonly Protocol[]
   schema: Schema

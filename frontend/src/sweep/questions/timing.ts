@@ -1,8 +1,10 @@
 /** Asks for the automatic times of a question's runs, and decides how many seeds they get. */
 import { radioFacts } from '../../run/scenario'
+import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import type { Ranges } from '../automatic'
 import type { Axis, SweepDocument } from '../document'
+import { publishes } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
 
@@ -16,13 +18,34 @@ export interface Timing {
   period: number
 }
 
+/** Returns whether the choice writes a timer or a threshold, for which the automatic start may have to wait. */
+export const writesTimers = ({ params }: Protocol, choice: Scenario['protocol']): boolean =>
+  params.some(({ name, kind }) => kind === 'float' && choice.params?.[name] !== undefined)
+
 /**
- * Returns the times of a setting along an axis. They never depend on the protocol, so the server is asked about flooding,
- * which it knows even if the run has edited code.
+ * Returns the times of a setting along an axis. Written timers can postpone them, and on a shared medium so can the
+ * protocol and the subscribers. Otherwise, and for edited code, which the server does not know, it is asked about flooding.
  */
-export function timingOf({ automaticOf }: Situation, { scenario }: Setting, axes: Axis[] = []): Timing {
-  const { version, topology, clients, radio, mobility } = scenario
-  const base = { version, topology, clients, radio, mobility, protocol: { name: 'flooding' }, workload: {} }
+export function timingOf(
+  { automaticOf, protocol, isEdited }: Situation,
+  setting: Setting,
+  { workload = {} }: { workload?: Record<string, unknown> } = {},
+  axes: Axis[] = [],
+): Timing {
+  const { version, topology, clients, radio, mobility, protocol_defaults, protocol: own } = setting.scenario
+  const { shares_medium } = radioFacts(setting.radio)
+  const isOwn = !isEdited && publishes(protocol) && (shares_medium || writesTimers(protocol, own))
+  const { publishers: _publishers, rate_per_s: _rate, ...subscribing } = workload
+  const base = {
+    version,
+    topology,
+    clients,
+    radio,
+    mobility,
+    protocol_defaults,
+    protocol: isOwn ? own : { name: 'flooding' },
+    workload: shares_medium ? subscribing : {},
+  }
   const sweep = { version: 1, name: '', base, axes, repetitions: 1, first_seed: 1, metrics: [] }
   const ranges: Ranges = automaticOf(sweep as SweepDocument)
   const at = (path: string, index: number): number => Number(ranges[path]?.at(index))
