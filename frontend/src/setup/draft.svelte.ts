@@ -52,6 +52,8 @@ export class Draft {
   repeats = $state(true)
   /** The automatic values of the next run, as far as the server has said. */
   automatic = $state.raw<Automatic>({})
+  /** Whether `automatic` is complete. It is not if the server has refused the draft, or has not been asked. */
+  knowsAutomatic = $state(true)
 
   constructor(public offers: Offers) {
     const base = (): Scenario | null => this.fresh ?? run.scenario

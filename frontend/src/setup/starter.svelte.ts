@@ -65,8 +65,11 @@ export class Starter {
     $effect(() => {
       // The earlier values stay while the server is asked, so that the form does not flicker.
       const { pending, verdict } = this.preflight
-      if (!draft.changed.length) draft.automatic = run.automatic
-      else if (!pending && draft.choice) draft.automatic = verdict?.automatic ?? {}
+      if (!draft.changed.length) [draft.automatic, draft.knowsAutomatic] = [run.automatic, true]
+      else if (!pending && draft.choice) {
+        draft.automatic = verdict?.automatic ?? {}
+        draft.knowsAutomatic = Boolean(verdict && !verdict.problem)
+      }
     })
   }
 

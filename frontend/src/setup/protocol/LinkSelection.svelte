@@ -28,8 +28,8 @@
     {:else if values.length}
       Some links are weak, so the run uses {andList(values)}.
     {:else}
-      Where routes would break on weak links, Ringcast sets the thresholds and the hello timeout, unless a
-      node is mobile.
+      Where routes would break on weak links, Ringcast sets the thresholds and the hello timeout, unless too
+      many nodes move quickly.
     {/if}
   </p>
 </div>

@@ -54,6 +54,8 @@
   /** Says what holds while a parameter is omitted. */
   function omitted(p: Param): string {
     if (p.is_size && !(p.name in automatic)) return `automatic: ${paramText(p.default)} or more`
+    // The declared default of a layer's timer, such as the lease, need not be the value that applies.
+    if (!draft.knowsAutomatic && choice.adaptsDefaults && p.layer && p.unit === 's') return 'automatic'
     return omittedText(automatic[p.name], p.default, p.unit)
   }
   /** Says what an empty text field means. */
