@@ -11,7 +11,7 @@ const CUT = {
   version: 1,
   seed: 7,
   topology: { kind: 'geometric', n: 18, mean_degree: 4 },
-  protocol: { name: 'psvr' },
+  protocol: { name: 'psvr', params: { lease_s: 10, forget_s: 25 } },
   duration_s: 600,
   events: [
     ...['8', '9', '12', '16', '10'].map((node) => ({ t: 0, do: 'subscribe', node, channel: 'news' })),

@@ -11,7 +11,7 @@ const subscribe = (t: number, node: string): object => ({ t, do: 'subscribe', no
 const FIG_4 = {
   version: 1,
   topology: { kind: 'builtin', name: 'psvr-fig4' },
-  protocol: { name: 'psvr', params: { root: 'X' } },
+  protocol: { name: 'psvr', params: { root: 'X', lease_s: 10, forget_s: 25 } },
   events: [subscribe(24, 'n2'), subscribe(24, 'n5'), subscribe(24, 'n16'), subscribe(40, 'n10')],
   duration_s: 3000,
 }

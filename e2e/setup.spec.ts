@@ -46,6 +46,8 @@ test('the protocol form offers the declared parameters, and refuses values out o
   await openCondition(page, 'Seed')
   await expect(panel).toContainText('Correct the parameters under Protocol.')
   await panel.getByRole('button', { name: 'Protocol', exact: true }).click()
+  await lease.fill('')
+  await expect(lease).toHaveAttribute('placeholder', /^automatic: 2\b/)
   await lease.fill('3')
   await panel.getByLabel('Forwarding rule').selectOption('as-printed')
   await startRun(page)
@@ -249,7 +251,9 @@ test('automatic values follow later edits, and typed values stay @long', async (
   await test.step('a duration before the start has a remedy', async () => {
     await field('traffic-duration_s').fill('100')
     await expect(panel.getByRole('checkbox', { name: /^Keep publishing/ })).not.toBeChecked()
-    await newRun(page, () => panel.getByRole('button', { name: 'Start with automatic times for the traffic' }).click())
+    await newRun(page, () =>
+      panel.getByRole('button', { name: 'Start with automatic times for the traffic' }).click(),
+    )
     expect(await scenarioOf(page)).toMatchObject({ protocol: { name: 'flooding' }, radio: { kind: 'lora' } })
     expect(await scenarioOf(page)).not.toHaveProperty('protocol.params.hello_s')
   })

@@ -475,7 +475,7 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: 'Add traffic' }).click()
     await page.getByRole('button', { name: /^Lease s\b/ }).click()
     const lease = page.getByRole('textbox', { name: 'Values of Lease' })
-    await expect(lease).toHaveValue('5, 10, 20, 40')
+    await expect(lease).toHaveValue('1, 2, 4, 8')
     await lease.fill('2, 4')
     await expect(page.getByText('times as much: 5, 10')).toBeVisible()
     await page.getByRole('spinbutton', { name: 'Seeds' }).fill('3')

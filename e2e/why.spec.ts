@@ -10,7 +10,7 @@ const LINE = {
   version: 1,
   topology: { kind: 'line', n: 5 },
   radio: { kind: 'ideal', delay_s: 0.05 },
-  protocol: { name: 'psvr', params: { root: '0' } },
+  protocol: { name: 'psvr', params: { root: '0', lease_s: 10, forget_s: 25 } },
   events: [
     { t: 1, do: 'subscribe', node: '4', channel: 'c' },
     { t: 1, do: 'subscribe', node: '1', channel: 'c' },
