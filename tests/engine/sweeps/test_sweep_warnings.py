@@ -65,6 +65,19 @@ def test_rows_and_summaries_without_kinds_keep_their_warning():
     assert sweep_warnings(sweep, Problems.of_rows(old_rows).as_summary(sweep, 2)) == expected
 
 
+def test_rows_keep_a_kind_of_warning_that_only_earlier_versions_gave():
+    by_kind = json.dumps({"no-link-selection": "Take care."})
+    rows = {
+        "run": [0, 1],
+        "point": [0, 0],
+        "warnings": [None, "Take care."],
+        "warnings_by_kind": [None, by_kind],
+    }
+    summary = Problems.of_rows(rows).as_summary(sweep_of(), 2)
+    assert [x["kind"] for x in summary["warnings"]] == ["no-link-selection"]
+    assert sweep_warnings(sweep_of(), summary) == ["1 of 2 runs has a warning. Run 1: Take care."]
+
+
 @pytest.mark.slow
 def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tmp_path, capsys):
     sweep = sweep_of(HELLOS, base=LATE)
