@@ -20,6 +20,7 @@ lazy from ringcast.research import (
     measured_links,
     meshtasticator,
     paper_sweeps,
+    renewal_period,
     system_sweeps,
     wake_interval,
     winner_maps,
@@ -160,6 +161,10 @@ STUDIES = {
     "link-selection-mobility": Study(
         "print what the thresholds of link selection do among mobile nodes",
         lambda r: [link_selection.small_table("mobility", r.on_progress)],
+    ),
+    "renewal-period": Study(
+        "print the deliveries and bytes of PSVR and Shen's protocol with four renewal periods on four radios",
+        lambda r: [renewal_period.renewal_table(r.on_progress)],
     ),
     "measured-links": Study(
         "compare Ringcast's links with the K7 trace INPUT, which must have the channels 11 and 26",

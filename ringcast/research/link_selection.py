@@ -101,6 +101,8 @@ def _restarts() -> dict[str, dict[str, Any]]:
 def _mobility() -> dict[str, dict[str, Any]]:
     """Return the scenarios with different numbers of mobile nodes, by their row's name."""
     model = {"kind": "waypoint", "speed_m_per_s": [5, 10], "width_m": 100, "height_m": 100}
+    model |= {"steady_start": False}
+    anywhere = {"topology.allow_disconnected": True}
     sparse: dict[str, Any] = {
         "topology": SMALL | {"side_m": 210},
         "radio": {"kind": "log-distance", "mac": "ieee802.15.4"},
@@ -110,11 +112,11 @@ def _mobility() -> dict[str, dict[str, Any]]:
     return {
         f"`log-distance`, {count} mobile": ONE_MINUTE
         | ON_RADIO
-        | ({"mobility": model | {"nodes": count}} if count else {})
+        | (anywhere | {"mobility": model | {"nodes": count}} if count else {})
         for count in (0, 1, 2, 5, 6, 10)
     } | {
         "PSVR on IEEE 802.15.4 in a square of 210 m, 0 mobile": ONE_MINUTE | sparse,
-        "The same, 1 mobile at 1 m/s": ONE_MINUTE | sparse | {"mobility": slow},
+        "The same, 1 mobile at 1 m/s": ONE_MINUTE | sparse | anywhere | {"mobility": slow},
     }
 
 
@@ -122,7 +124,10 @@ BY_HAND = {"quality_in": 0.95, "quality_out": 0.2, "parent": "sticky", "hello_ti
 """The values that the selection chooses for a static network on the radio `log-distance`."""
 SMALL_TABLES: dict[str, tuple[dict[str, dict[str, Any]], dict[str, dict[str, Any]]]] = {
     "restarts": (_restarts(), {name: VARIANTS[name] for name in ("selection off", "default")}),
-    "mobility": (_mobility(), {"default": {}, "thresholds set by hand": {"protocol.params": BY_HAND}}),
+    "mobility": (
+        _mobility(),
+        {"selection off": VARIANTS["selection off"], "thresholds set by hand": {"protocol.params": BY_HAND}},
+    ),
 }
 """The rows and the columns of each table of small networks."""
 

@@ -21,6 +21,7 @@ from ringcast.research import (
     lora_comparison,
     meshtasticator,
     paper_sweeps,
+    renewal_period,
     wake_interval,
     winner_maps,
 )
@@ -139,6 +140,15 @@ def test_the_comparison_with_meshtasticator_prints_the_rows_of_the_manual(count,
     assert [row in manual for row in rows_of(capsys.readouterr().out)[1:]] == [True] * count
 
 
+@pytest.mark.slow
+def test_the_first_row_of_the_renewal_periods_is_in_the_manual(monkeypatch, capsys):
+    monkeypatch.setattr(renewal_period, "PROTOCOLS", first_of(renewal_period.PROTOCOLS))
+    monkeypatch.setattr(renewal_period, "SETTINGS", first_of(renewal_period.SETTINGS))
+    assert main(["study", "renewal-period"]) == 0
+    manual = rows_of((ROOT / "docs" / "defaults.md").read_text("utf-8"))
+    assert [row in manual for row in rows_of(capsys.readouterr().out)] == [True, True]
+
+
 def test_the_printed_sweep_of_the_failure_map_fails_each_of_the_210_nodes(capsys):
     assert main(["study", "failure-map"]) == 0
     assert len(json.loads(capsys.readouterr().out)["axes"][1]["values"]) == 1 + 210
@@ -149,7 +159,9 @@ def test_the_printed_sweep_of_the_failure_map_fails_each_of_the_210_nodes(capsys
     ("table", "name", "columns"),
     [
         ("restarts", "Weak links, the subscriber reboots", ["selection off", "default"]),
-        long_unless(False, "mobility", "`log-distance`, 10 mobile", ["default", "thresholds set by hand"]),
+        long_unless(
+            False, "mobility", "`log-distance`, 10 mobile", ["selection off", "thresholds set by hand"]
+        ),
     ],
     ids=["restarts", "mobility"],
 )
