@@ -24,7 +24,7 @@ NOTES = {
     " (§4.4), and states no bound for that time. The rounds end with"
     " [the healing time](../stabilisation.md#the-healing-time).",
     "psvr2": "This figure belongs to no paper. It compares [PSVR 2](../psvr2.md), this project's variant, with its rivals."
-    " Only PSVR 2 falls back to flooding, and its timers were chosen for it, whereas the line *PSVR* has the defaults.",
+    " Only PSVR 2 falls back to flooding, and its timers were chosen for it, whereas the line *PSVR* has a lease of 10 s.",
     "systems": "Only PSVR 2 floods a publication that it cannot route, and the protocols' timers differ."
     " [With equal timers and without that fallback](../comparison.md#equal-timers-and-equal-fallbacks), most of PSVR 2's"
     " lead in delivery over PSVR and the trees disappears.",

@@ -113,6 +113,8 @@ def details(name: str) -> str:
         ),
         section(
             "## Parameters",
+            "A scenario replaces some declared defaults with [automatic values](../defaults.md#the-protocol)."
+            " For example, all protocols renew subscriptions every 2 s on the ideal radio.",
             _parameters(spec.params),
             *(section(f"### {layer.title}", _parameters(layer.params)) for layer in layers),
         ),
@@ -180,7 +182,7 @@ def _variable(field: Field) -> tuple[str, ...]:
 
 
 def _parameters(params: tuple[Param, ...]) -> str:
-    return table(("parameter", "default", "meaning"), map(_parameter, params))
+    return table(("parameter", "declared default", "meaning"), map(_parameter, params))
 
 
 def _parameter(param: Param) -> tuple[str, ...]:

@@ -2,7 +2,7 @@
 
     python -m tools.gen_sweep_cards
 
-A card shows only results that its own sweep produced, with the protocols' default parameters unless it says "tuned".
+A card shows only results that its own sweep produced, with the protocols' declared defaults unless it says "tuned".
 Its sentence takes every number from those results, or from the setting that it names for comparison.
 Its faults come from the sweep's document.
 A prepared sweep without a card here appears with its name and summary, and has no picture.
@@ -208,7 +208,7 @@ def timers() -> str:
     )
     return (
         "Unlike PSVR, PSVR\xa02 has tuned defaults, and floods what it cannot route. "
-        f"In the manual’s base setting, tuned PSVR delivers {tuned} instead of {default}."
+        f"In the manual’s base setting, tuned PSVR delivers {tuned}, against {default} with a lease of 10\xa0s."
     )
 
 

@@ -113,7 +113,7 @@ def test_the_values_of_the_base_setting_are_the_values_of_the_manual(name, words
 
 
 def test_the_note_on_timers_gives_the_tuned_and_the_default_value_of_the_manual():
-    assert "tuned PSVR delivers 97 % instead of 84 %" in gen_sweep_cards.timers().replace("\xa0", " ")
+    assert "tuned PSVR delivers 97 %, against 84 %" in gen_sweep_cards.timers().replace("\xa0", " ")
 
 
 def test_the_break_even_card_does_not_charge_flooding_for_hellos():

@@ -31,4 +31,4 @@ export const CARDS: PreparedCard[] = [
   {"name":"protocols-dense","title":"Do dense networks heal fast?","sentence":"With twelve neighbours, flooding needs 2.5 s, and PSVR 2 needs 2.9 s. With six neighbours, they need 2.3 s and 3.1 s. *PSVR delivers only 88 %.","picture":{"measure":"Time to heal","most":null,"series":[{"protocol":"flooding","label":"Flooding","values":[2.457],"text":"2.5 s"},{"protocol":"psvr2","label":"PSVR 2","values":[2.897],"text":"2.9 s"},{"protocol":"single-tree","label":"Single tree","values":[3.67],"text":"3.7 s"},{"protocol":"shen","label":"Shen","values":[4.147],"text":"4.1 s"},{"protocol":"psvr","label":"PSVR","values":[25.23],"text":"25.2 s*"}]},"faults":"Fault: a router is off for 10 s."},
 ]
 
-export const UNTUNED_PSVR = "Unlike PSVR, PSVR 2 has tuned defaults, and floods what it cannot route. In the manual’s base setting, tuned PSVR delivers 97 % instead of 84 %."
+export const UNTUNED_PSVR = "Unlike PSVR, PSVR 2 has tuned defaults, and floods what it cannot route. In the manual’s base setting, tuned PSVR delivers 97 %, against 84 % with a lease of 10 s."

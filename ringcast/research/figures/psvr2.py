@@ -5,7 +5,8 @@ Radio, subscribers and publications are those of PSVR Fig. 8. Protocols are comp
 no protocol is without wrong variables for long. So healing is measured on an ideal radio with the same links and the
 protocols' own periods: after a neighbour of the root fails, and after all variables were corrupted.
 
-PSVR and Shen's approach run with their default periods, and on the tree of PSVR 2. Verdicts compare PSVR 2 with the latter.
+PSVR and Shen's approach run with their declared periods, and on the tree of PSVR 2.
+Verdicts compare PSVR 2 with the latter.
 """
 
 from collections.abc import Callable
@@ -211,7 +212,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 "docs/psvr2.md",
                 f"delivery ratio of PSVR 2 minus that of Shen, paired by network, at degree {degrees}: "
                 f"{means(differences)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
-                f"{means(line(cells, f'PSVR{suffix}', 'ratio'))} with its default periods. Without its fallback "
+                f"{means(line(cells, f'PSVR{suffix}', 'ratio'))} with its declared periods. Without its fallback "
                 f"flooding, PSVR 2 delivers {means(line(cells, f'PSVR 2, no floods{suffix}', 'ratio'))}, and Shen's "
                 f"protocol delivers {means(line(cells, QUIET_SHEN + suffix, 'ratio'))}",
                 [all_of(at_most(-CLOSE, c) for c in differences)],
@@ -229,7 +230,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"PSVR 2 recovers at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
                 f"recovery time in seconds at degree {degrees}: PSVR 2 {means(psvr2)}; {QUICK_PSVR}: {means(psvr)}; "
-                f"PSVR with default periods {means(line(cells, 'PSVR', metric))}",
+                f"PSVR with declared periods {means(line(cells, 'PSVR', metric))}",
                 [all_of(at_most(ratio(a, b), 0.5) for a, b in zip(psvr2, psvr, strict=True))],
                 "The runs use the ideal radio, and both protocols have the same periods for hellos, the tree and the "
                 "ring. PSVR waits for its leases, and runs without Ringcast's early renewals. Recovery times are capped at "

@@ -258,7 +258,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             )
             + f". With {power_cells[0].axes['nodes']:g} connected nodes, by power: {', '.join(power_texts)}",
             (within(x, 0.8, 0.9) for x in settings),
-            f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
+            f"The runs use PSVR's declared lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",
             cause="The paper's text states neither which nodes of the testbed it used nor their transmit power.",

@@ -69,7 +69,7 @@ MAIN_SETTINGS = (claims.FAST, claims.SLOW, claims.TESTBED_FADING, claims.IEEE)
 
 
 def document(plan: Plan) -> dict[str, Any]:
-    """A run of PSVR with its default lease: a tenth of the nodes subscribes, and in every second one node publishes."""
+    """A run of PSVR with its declared lease: a tenth of the nodes subscribes, and in every second one node publishes."""
     return {
         "version": 1,
         "topology": {

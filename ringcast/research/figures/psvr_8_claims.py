@@ -9,7 +9,7 @@ from ringcast.research.figures.result import OPEN, Cell, Verdict
 
 FAST, SLOW = "repair every 2 s", "repair every 10 s"
 PERIODS = {FAST: 2.0, SLOW: 10.0}
-"""The default periods of Shen's tables and of PSVR's lease. Settings that name no period use 2 s."""
+"""The declared periods of Shen's tables and of PSVR's lease. Settings that name no period use 2 s."""
 TESTBED_FADING = "fading of 0.4 dB"  # as measured in Grenoble
 FADINGS = {TESTBED_FADING: 0.4, "fading of 1 dB": 1.0, "fading of 3 dB": 3.0}
 ONE_SUBSCRIBER = {f"one subscriber, every {period_s:g} s": period_s for period_s in PERIODS.values()}

@@ -46,7 +46,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "A node joins a legitimate network with one to three links, and subscribes. Random nodes then publish twice "
             f"per round, for {MAX_ROUNDS}·n rounds. A run has recovered when every later publication reaches all "
             "subscribers exactly once. This is stricter than the paper, which counts only from the new node's first SUB "
-            "on the repaired ring. The radio is ideal, and PSVR has its default periods. We chose the criterion when the "
+            "on the repaired ring. The radio is ideal, and PSVR has its declared periods. We chose the criterion when the "
             "results for up to 160 nodes were known, and measured 320 nodes afterwards.",
             "paper",
         )

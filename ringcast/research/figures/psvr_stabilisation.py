@@ -52,7 +52,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "from a random corrupt state, PSVR stabilises in rounds that grow at most linearly with the number of nodes",
             "the paper states no such bound",
             f"{SUBSCRIBERS} nodes subscribe, and all variables of all nodes get random values. The geometric networks "
-            f"have a mean degree of {DEGREE}, or n/2 if that is less. The radio is ideal, and PSVR has its default "
+            f"have a mean degree of {DEGREE}, or n/2 if that is less. The radio is ideal, and PSVR has its declared "
             "periods, with which a round lasts 1.1 s and an entry expires after T_wb = 25 s. We chose the criterion "
             "when the results were known.",
             "own",

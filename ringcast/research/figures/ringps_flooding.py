@@ -3,7 +3,7 @@ subscribers.
 
 The static kernels count the messages of a publication on legitimate grids of 10 × 10 nodes with the root at a centre. The
 event engine counts those of flooding. The structure overhead is the number of messages per second in the lower layers
-(neighbourhood, tree and ring): the event engine counts them with default periods once the run is legitimate, and the
+(neighbourhood, tree and ring): the event engine counts them with declared periods once the run is legitimate, and the
 renewals of subscriptions apart from them. `ringps_radio` repeats the comparison with collisions and fading.
 """
 

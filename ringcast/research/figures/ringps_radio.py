@@ -134,6 +134,6 @@ def verdict(cells: list[Cell]) -> Verdict:
         "fading”. The claim holds for a strength of fading if, at every density, RingPS saves messages with one "
         "subscriber, and the saving falls as more nodes subscribe. "
         "Control messages and the radio's retries are not counted. "
-        "RingPS has its default lease, and the slides claim nothing about its delivery ratio.",
+        "RingPS has its declared lease, and the slides claim nothing about its delivery ratio.",
         cause=OPEN,
     )

@@ -50,7 +50,7 @@
                 <p>{card.sentence} {card.faults}</p>
                 {#if card.picture}
                   <p class="mute">
-                    The timers are Ringcast’s defaults, not the papers’ values.
+                    The timers are Ringcast’s choice, not the papers’ values.
                     {#if hasBothPsvrs(card)}{UNTUNED_PSVR}{/if}
                   </p>
                 {/if}
