@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from engine import registry
+from engine import ENGINE_VERSION, registry
 from engine.core.errors import ScenarioError
 from engine.core.warning_kinds import texts
 from engine.run.run import Run
@@ -120,5 +120,5 @@ def test_scenarios_and_sweeps_load_from_every_supported_text_encoding(encoding):
 @pytest.mark.parametrize("text", ["Salle\xa01", "東京\u3000駅", "می\u200cخواهم", "👩\u200d🔬"])
 def test_a_share_link_keeps_node_names_and_questions_in_any_writing_system(text):
     topology = {"kind": "explicit", "nodes": [{"id": text, "name": text}]}
-    shared = share_link.Shared(load_scenario(LINE | {"topology": topology}), "1.0.0", question=text)
+    shared = share_link.Shared(load_scenario(LINE | {"topology": topology}), ENGINE_VERSION, question=text)
     assert share_link.decode(share_link.encode(shared)) == shared

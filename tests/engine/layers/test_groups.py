@@ -252,7 +252,8 @@ def unbound_run(case: str) -> Run:
     """Simulate a case of UNBOUND, in which no node has more usable links than the limit allows."""
     topology, faults = UNBOUND[case]
     events = [subscribe("3"), *({"t": 10, **fault} for fault in faults), publish("0", 19)]
-    return play(document_of("psvr", topology, events, 20, params={"max_neighbours": 2}))
+    params = {"max_neighbours": 2}
+    return play(document_of("psvr", topology, events, 20, params=params, protocol_defaults="declared"))
 
 
 @pytest.mark.parametrize(

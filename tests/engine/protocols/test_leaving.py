@@ -15,7 +15,7 @@ T_WB = 25.0
 
 
 def test_psvr_misses_a_subscriber_after_two_others_unsubscribe_and_declares_this_weakness():
-    assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr"}))) == [[]]
+    assert reached(play(schedule("psvr-skips-a-subscriber"))) == [[]]
     assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
 
 

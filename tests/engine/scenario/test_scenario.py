@@ -440,6 +440,7 @@ def test_the_scenario_json_schema_lists_fields_and_their_value_ranges() -> None:
         "expect",
         "link_selection",
         "protocol_defaults",
+        "trace_delay_s",
         "warmup_s",
     }
     assert made["properties"]["seed"] | {"title": ""} == {

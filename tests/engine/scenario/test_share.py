@@ -12,6 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.scenario import share_link
@@ -46,12 +47,14 @@ def packed(text: bytes) -> str:
 
 
 FRAGMENT = share_link.encode(share_link.Shared(scenario(), engine="1.0.0", digest=DIGEST, end_s=84.5))
+OPENED = share_link.Shared(scenario(protocol_defaults="declared", warmup_s=0), "1.0.0", DIGEST, 84.5)
+"""A link of an earlier version keeps that version's timers and warm-up."""
 
 
 def test_decoding_a_share_link_returns_all_encoded_fields() -> None:
     shared = share_link.decode(FRAGMENT)
-    assert shared == share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5)
-    about = share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5, 3.0, "Why was 71-52 so late?")
+    assert shared == OPENED
+    about = share_link.Shared(scenario(), ENGINE_VERSION, DIGEST, 84.5, 3.0, "Why was 71-52 so late?")
     assert share_link.decode(share_link.encode(about)) == about
     plain = share_link.decode(share_link.encode(share_link.Shared(scenario(), engine="1.0.0")))
     assert (plain.digest, plain.end_s) == (None, None)
@@ -85,7 +88,7 @@ def test_equal_scenarios_give_equal_share_links_and_different_share_links_get_di
 def test_a_stored_share_link_of_format_1_still_decodes() -> None:
     # Written when format 1 was fixed; if this fails, every shared link is broken.
     old = (Path(__file__).parents[2] / "world/link.s1").read_text("utf-8").strip()
-    assert share_link.decode(old) == share_link.Shared(scenario(), "1.0.0", DIGEST, 84.5)
+    assert share_link.decode(old) == OPENED
 
 
 @pytest.mark.slow
@@ -181,7 +184,7 @@ def test_view_parameters_after_a_share_link_are_ignored() -> None:
 
 @pytest.mark.parametrize(("limit", "unit"), [("MAX_DOCUMENT", "bytes"), ("MAX_FRAGMENT", "characters")])
 def test_a_link_is_made_up_to_the_size_that_opens_and_refused_beyond_it(monkeypatch, limit, unit):
-    shared = share_link.Shared(scenario(), "1.0.0")
+    shared = share_link.Shared(scenario(), ENGINE_VERSION)
     monkeypatch.setattr(share_link, limit, 1)
     with pytest.raises(ScenarioError, match="too big for a link") as caught:
         share_link.encode(shared)

@@ -103,7 +103,9 @@ def test_a_relapse_leaves_the_cause_and_the_final_time_alone(events, cause):
 
 
 POSTPONE = {"t": 10, "do": "set-timer", "node": "1", "timer": "renew_when_due", "in_s": 60}
-LONG_LEASES = document_of("psvr", {"kind": "line", "n": 2}, [subscribe("1"), POSTPONE], 100)
+LONG_LEASES = document_of(
+    "psvr", {"kind": "line", "n": 2}, [subscribe("1"), POSTPONE], 100, params={"lease_s": 10}
+)
 
 
 def test_errors_that_show_late_are_dated_from_their_appearance_and_count_from_the_fault():

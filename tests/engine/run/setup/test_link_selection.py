@@ -122,11 +122,12 @@ def test_link_selection_changes_nothing_but_the_hello_timeout_under_a_uniform_lo
     assert generated({"loss": 0.01}).selected == generated({"kind": "unit-disk"}).selected == {}
 
 
-def test_link_selection_uses_the_log_distance_radios_thresholds_unless_a_node_is_mobile():
+def test_link_selection_uses_the_log_distance_radios_thresholds_unless_most_nodes_move_fast():
     radio, values = {"kind": "log-distance"}, {"quality_in": 0.95, "quality_out": 0.2}
     assert generated(radio).selected.items() >= values.items()
     for count in range(1, 13):
-        assert generated(radio, mobility=WALK | {"nodes": count}).selected == {}
+        selected = generated(radio, mobility=WALK | {"speed_m_per_s": 10, "nodes": count}).selected
+        assert selected == (generated(radio).selected if count <= 6 else {})
 
 
 @pytest.mark.parametrize("radio", [{"kind": "log-distance"}, {"loss": 0.2}])
@@ -137,9 +138,8 @@ def test_link_selection_uses_the_log_distance_radios_thresholds_unless_a_node_is
         *({"kind": "trace", "paths": {"3": [[5, 0, 0]]}, "jumps": jumps} for jumps in (False, True)),
     ],
 )
-def test_every_kind_of_mobile_node_turns_link_selection_off(radio, mobility):
-    assert generated(radio).selected
-    assert generated(radio, mobility=mobility).selected == {}
+def test_one_mobile_node_of_any_kind_keeps_the_link_selection_of_the_static_network(radio, mobility):
+    assert generated(radio, mobility=mobility).selected == generated(radio).selected != {}
 
 
 @pytest.mark.slow
@@ -199,7 +199,7 @@ def test_a_run_warns_if_publications_that_count_begin_before_links_are_accepted(
 
 @pytest.mark.parametrize("params", [{}, {"hello_s": 0.5}, {"quality_in": 0.6}])
 def test_nodes_begin_to_use_their_links_soon_after_the_time_in_the_warning(params):
-    run = run_on(ONE_WEAK, params=params, events=[publication(0)])
+    run = run_on(ONE_WEAK, params=params, events=[publication(0)], protocol_defaults="declared")
     accepted_s = float(re.search(r"before about (\S+) s", texts(run.warnings())[0])[1])
     for t, is_used in ((accepted_s, False), (accepted_s + 4 * run.params["hello_s"], True)):
         run.advance(t)
@@ -216,16 +216,25 @@ def test_an_early_publication_by_hand_is_warned_of_in_the_run_and_in_a_sweeps_ro
     assert warning in play_one(as_document(run.scenario), {}, "interpreted")["warnings"]
 
 
-@pytest.mark.parametrize(("bridge", "thresholds"), [(0.55, (0.6, 0.15)), (0.3, (0.35, 0.05))])
-def test_thresholds_are_lowered_to_admit_a_weak_link_that_connects_the_network(bridge, thresholds):
-    run = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]])
+@pytest.mark.parametrize(
+    ("defaults", "bridge", "thresholds"),
+    [
+        ("auto", 0.55, (0.7, 0)),
+        ("auto", 0.3, (0.4, 0)),
+        ("declared", 0.55, (0.6, 0.15)),
+        ("declared", 0.3, (0.35, 0.05)),
+    ],
+)
+def test_thresholds_are_lowered_to_admit_a_weak_link_that_connects_the_network(defaults, bridge, thresholds):
+    """Luck admits the bridge even above its ratio, and with automatic defaults a node never drops it again."""
+    run = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]], protocol_defaults=defaults)
     assert (run.params["quality_in"], run.params["quality_out"]) == thresholds
     assert texts(run.warnings()) == []
-    run.advance(60)
+    run.advance(120 if defaults == "auto" else 60)  # the higher threshold needs more luck
     assert [part["nodes"] for part in run_report(run)["parts"]] == [4]
 
 
-@pytest.mark.parametrize(("ratio", "threshold", "warnings"), [(0.5, 0.55, 0), (0.3, 0.9, 1)])
+@pytest.mark.parametrize(("ratio", "threshold", "warnings"), [(0.5, 0.7, 0), (0.3, 0.9, 1)])
 def test_link_selection_cuts_off_a_node_with_a_warning_only_if_its_sole_link_is_very_weak(
     ratio, threshold, warnings
 ):
