@@ -6,10 +6,11 @@ from engine.core.errors import ScenarioError
 from engine.registry import BUILT_IN
 from engine.run.simulation.energy import radio_use
 from engine.scenario.automatic.control_load import control_loads
-from tests.engine.scenario.automatic.test_automatic_values import GRID, TRAFFIC, document, started
+from tests.engine.scenario.automatic.test_automatic_values import GRID, RANDOM, TRAFFIC, document, started
 from tests.engine.support import long_unless
 
 TOWN = {"kind": "geometric", "n": 20, "mean_degree": 6}
+SHORT_FAST = {"kind": "lora", "preset": "short-fast"}
 PERIODIC = [name for name, spec in BUILT_IN.items() if any(layer.every for layer in spec.layers)]
 
 
@@ -43,7 +44,7 @@ def test_psvr_is_refused_where_it_would_overload_lora_and_psvr_2_is_not():
 def test_a_low_bit_rate_gets_longer_periods_and_a_later_start():
     # Seven frames of 29 bytes from each of five nodes take 1.6 s at 5 kbit/s, which is a quarter of 6.5 s.
     run = started(document(GRID, "psvr", radio={"kind": "unit-disk", "bitrate_bps": 5000}, workload=TRAFFIC))
-    assert (run.params["hello_s"], run.params["lease_s"], run.scenario.workload.start_s) == (10, 100, 400)
+    assert (run.params["hello_s"], run.params["lease_s"], run.scenario.workload.start_s) == (10, 20, 400)
 
 
 @pytest.mark.parametrize(
@@ -66,3 +67,30 @@ def test_a_line_is_connected_on_a_fast_preset_unless_its_links_are_written_too_l
     assert started(document(line, radio=radio)).warnings() == []
     (warning,) = started(document(line | {"link_m": 750}, radio=radio)).warnings()
     assert "Leave out topology.link_m" in warning.text
+
+
+def test_lora_acknowledges_unicasts_and_repeats_unchanged_state_rarely():
+    run = started(document(GRID, "psvr", radio=SHORT_FAST))
+    assert (run.scenario.radio.acks, run.params["repeat"]) == (True, 16)
+    assert started(document(GRID, "psvr", radio={"kind": "log-distance"})).params["repeat"] == 0
+
+
+@pytest.mark.parametrize(("name", "period"), [("rb", "stabilise_s"), ("spine", "hello_s")])
+def test_an_overlay_gets_longer_periods_and_a_later_start_that_its_rival_shares(name, period):
+    given = document(RANDOM, "psvr", radio={"kind": "log-distance"}, workload=TRAFFIC)
+    psvr, overlay = started(given), started(given | {"protocol": {"name": name}})
+    assert (psvr.params["hello_s"], overlay.params[period]) == (1, 5)
+    assert (psvr.scenario.workload.start_s, overlay.scenario.workload.start_s) == (70, 250)
+    compared = started(given | {"compare": [{"protocol": {"name": name}}]})
+    assert (compared.params, compared.scenario.workload.start_s) == (psvr.params, 250)
+
+
+def test_rb_is_refused_with_the_reason_where_its_lookups_would_overload_lora():
+    topology = {"kind": "geometric", "n": 50, "mean_degree": 8}
+    given = document(topology, "rb", radio=SHORT_FAST, workload={"publishers": 3, "subscribers": 6})
+    with pytest.raises(
+        ScenarioError, match=r"control messages need about \d+ % of this radio's air"
+    ) as refusal:
+        started(given)
+    assert refusal.value.path == "protocol.name"
+    assert "To simulate the overload, set protocol.params.stabilise_s" in str(refusal.value)
