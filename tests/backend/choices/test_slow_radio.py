@@ -83,7 +83,8 @@ def test_choosing_the_radio_offers_managed_flooding():
     assert propose(after, "radio", Settings()).change == {}
     row = results(play(after, Run(load_scenario(after)).scenario.duration_s))
     assert row["warnings"] is None
-    assert row["publications"] > 30
+    # Each of three publishers publishes every 2,000 s, for 15,000 s.
+    assert 3 * 7 <= row["publications"] <= 3 * 8
     assert row["delivered"] > 0.7 * row["expected"]
     assert row["late_ratio"] < 0.1
 
