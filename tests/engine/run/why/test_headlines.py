@@ -131,9 +131,12 @@ def test_of_several_erased_records_the_card_shows_the_record_of_the_subscriber()
 @pytest.mark.long
 def test_movement_is_named_with_after():
     mobility = {"kind": "waypoint", "speed_m_per_s": [8, 15], "width_m": 400, "height_m": 400}
+    mobility |= {"steady_start": False}
     events = [*map(subscribe, "123"), publish("0", 50)]
-    topology = {"kind": "geometric", "n": 16, "mean_degree": 5, "side_m": 1000}
-    cause = headline("single-tree", topology, events, "2", mobility=mobility, seed=6)
+    topology = {"kind": "geometric", "n": 16, "mean_degree": 5, "side_m": 1000, "allow_disconnected": True}
+    cause = headline(
+        "single-tree", topology, events, "2", mobility=mobility, seed=6, protocol_defaults="declared"
+    )
     assert cause["sentence"].startswith(
         "Node 2 missed the publication after the nodes had been moving for 50 s"
     )

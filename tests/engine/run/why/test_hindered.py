@@ -27,7 +27,9 @@ FAULTS = {
 
 
 def run_of(protocol, events, topology=LINE, **more):
-    return play(document_of(protocol, topology, sorted(events, key=lambda event: event["t"]), 40) | more)
+    """Simulate with the declared leases, which are too long to repair a lost subscription before the publication."""
+    events = sorted(events, key=lambda event: event["t"])
+    return play(document_of(protocol, topology, events, 40, protocol_defaults="declared") | more)
 
 
 def delivers(run, v=4):
