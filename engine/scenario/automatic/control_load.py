@@ -22,7 +22,7 @@ TINY_NODES, TINY_OVERLOAD = 6, 0.8
 """A network of at most so many nodes has few hidden terminals and short routes, so it bears this larger share."""
 OVERLAY_LOAD = 0.08
 """The share that an overlay's periods aim at. Its routes crowd the centre, and one lost frame ends a whole lookup."""
-SLEEPING_OVERLAY = 0.2
+SLEEPING_OVERLAY = 0.15
 """The share that an overlay bears on sleeping radios, where all frames for a node meet at its wake-up."""
 RENEWAL_LOAD = 0.1
 """The share that it may take to flood every renewal of a subscription."""
