@@ -79,7 +79,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
         checks: list[Check] = [
             partial(size_limits.check_network, run_network, spec, settings),
-            partial(automatic_parameters, with_protocol, spec, survey),
+            partial(automatic_parameters, with_protocol, spec, survey, run_network),
             partial(check_workload, scenario, spec),
             partial(_check_mobile_clients, scenario, run_network, spec),
         ]

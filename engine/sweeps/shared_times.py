@@ -14,8 +14,9 @@ from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
+from engine.run.setup.pace import pace
 from engine.run.setup.settled import with_own_times
-from engine.scenario.automatic.shared_times import Times, latest_times, omits_times, pace
+from engine.scenario.automatic.shared_times import Times, latest_times, omits_times
 from engine.scenario.scenario import Scenario, Settled, load_scenario
 from engine.sweeps.axes import Axis
 

@@ -149,7 +149,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
         "automatic": automatic_values(
-            scenario, automatic_parameters(scenario, spec, LinkSurvey(network, scenario.radio))
+            scenario, automatic_parameters(scenario, spec, LinkSurvey(network, scenario.radio), network)
         ),
         **as_columns(of_document(scenario, spec), spec),  # all other warnings concern a simulation
     }

@@ -24,11 +24,12 @@ from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
+from engine.run.setup.pace import pacing_rivals
 from engine.run.setup.settled import settled
 from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.automatic.record import Automatic
 from engine.scenario.automatic.rivals import check_variants
-from engine.scenario.automatic.shared_times import Times, omits_times, pacing_rivals
+from engine.scenario.automatic.shared_times import Times, omits_times
 from engine.scenario.scenario import Settled, Variant
 
 

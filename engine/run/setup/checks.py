@@ -39,12 +39,11 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
     For `drawn`, see Run. Raises ScenarioError if protocol, network, parameters and events are incompatible.
     """
     spec = protocol(scenario.protocol.name)
-    scenario, network = settled(scenario, drawn=drawn or knows_places(spec))
-    check_variants(scenario, scenario.compare, network)
-    if spec.has_far_messages:
-        network = network.without_access_links()
+    scenario, whole = settled(scenario, drawn=drawn or knows_places(spec))
+    check_variants(scenario, scenario.compare, whole)
+    network = whole.without_access_links() if spec.has_far_messages else whole
     survey = LinkSurvey(network, scenario.radio, max(0.0, scenario.duration_s - scenario.trace_delay_s))
-    automatic = automatic_parameters(scenario, spec, survey)
+    automatic = automatic_parameters(scenario, spec, survey, whole)
     values = _parameters(spec, scenario, network, automatic)
     subscriptions = most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):

@@ -7,9 +7,8 @@ from functools import cache, partial
 from engine.core.errors import ScenarioError
 from engine.documents.written import with_automatic
 from engine.networks.network import Network
-from engine.registry import protocol
-from engine.scenario.automatic.control_load import OVERLAYS
-from engine.scenario.automatic.shared_times import latest_times, pacing_rivals
+from engine.run.setup.pace import pacing_protocol, pacing_rivals
+from engine.scenario.automatic.shared_times import latest_times
 from engine.scenario.automatic.start_up import start_up_s
 from engine.scenario.automatic.traffic import with_traffic
 from engine.scenario.scenario import Scenario, Settled
@@ -41,8 +40,5 @@ def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Networ
 
 def with_own_times(scenario: Scenario, network: Callable[[], Network]) -> Settled:
     """Return the scenario with the automatic times and rate that it gets without rivals. Raises ScenarioError."""
-    spec = None
-    if scenario.protocol.params or scenario.protocol.name in OVERLAYS:
-        with suppress(ScenarioError):  # a plug-in may be loaded later, and a run reports an unknown name
-            spec = protocol(scenario.protocol.name)
+    spec = pacing_protocol(scenario)
     return with_traffic(scenario, network, lambda: start_up_s(scenario, network(), spec))

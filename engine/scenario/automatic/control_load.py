@@ -44,28 +44,43 @@ class Frames(NamedTuple):
 
 
 _RING, _TREE_NEIGHBOURS, _QUIET = Frames(1, 2), Frames(0, 2), Frames(1 / 16)
-FRAMES: dict[str, dict[str, Frames]] = {
-    "psvr": {"number_s": _RING},
-    "psvr2": {"beacon_s": _QUIET, "number_s": _QUIET, "tell_s": _QUIET},
-    "ringps": {"number_s": _RING},
-    "token-ring": {"number_s": _RING},
-    "shen": {"exchange_s": _TREE_NEIGHBOURS},
-    "single-tree": {"tell_s": _TREE_NEIGHBOURS},
-    "source-trees": {"grow_s": Frames(3.5)},  # two frames, which are long because they list all nodes
-    "hash": {"look_s": Frames(0, 0.4)},  # the renewals of subscriptions, over several hops
-    "mft": {"retry_s": Frames(0, 0.3)},
-    "spine": {"hello_s": Frames(0, routed=4), "search_s": Frames(0, lookups=0.5), "look_s": Frames(0)},
-    "rb": {
+FRAMES: dict[tuple[str, str], dict[str, Frames]] = {
+    ("ring", "number_s"): {"number_s": _RING},
+    ("pubsub", "exchange_s"): {"exchange_s": _TREE_NEIGHBOURS},
+    ("pubsub", "tell_s"): {"tell_s": _TREE_NEIGHBOURS},
+    ("pubsub", "grow_s"): {"grow_s": Frames(3.5)},  # two frames, which are long because they list all nodes
+    ("brokers", "look_s"): {"look_s": Frames(0, 0.4)},  # the renewals of subscriptions, over several hops
+    ("routes", "retry_s"): {"retry_s": Frames(0, 0.3)},
+    ("zones", "hello_s"): {"hello_s": Frames(0, routed=4), "search_s": Frames(0, lookups=0.5)},
+    ("paths", "look_s"): {"look_s": Frames(0)},
+    ("chord", "stabilise_s"): {
         "stabilise_s": Frames(0, routed=2),
         "search_s": Frames(0, lookups=0.7),
         "fix_s": Frames(0, lookups=2),
     },
+    # Only PSVR 2 has this layer. All its higher layers are quiet.
+    ("motion", "hello_s"): {"beacon_s": _QUIET, "number_s": _QUIET, "tell_s": _QUIET},
 }
-"""The timers of built-in protocols that do not send one broadcast in each period."""
-OVERLAYS = {name for name, timers in FRAMES.items() if any(frames.routed for frames in timers.values())}
-"""The protocols whose periodic messages cross the network."""
+"""The timers that do not send one broadcast in each period, by a layer's name and first timer. Later entries win.
+
+The protocol's name plays no part, so that a copy gets the values of its original.
+"""
 BUSIEST = Frames(3, 2)
 """No built-in protocol sends more to its neighbours in one hello period."""
+
+
+def _frames(spec: ProtocolSpec) -> dict[str, Frames]:
+    """Return what each of the protocol's timers sends, by the name of its period."""
+    # The first timer of a layer sends its periodic message, and most further timers only tidy up.
+    firsts = [(layer.name, next(iter(layer.every.values()))) for layer in spec.layers if layer.every]
+    periods = {name for layer in spec.layers for name in layer.every.values()}
+    known = {name: x for first, timers in FRAMES.items() if first in firsts for name, x in timers.items()}
+    return {name: Frames() for _, name in firsts} | {name: x for name, x in known.items() if name in periods}
+
+
+def is_overlay(spec: ProtocolSpec) -> bool:
+    """Return whether the protocol's periodic messages cross the network."""
+    return spec.has_far_messages and any(frames.routed for frames in _frames(spec).values())
 
 
 def period_factor(radio: Radio, network: Network) -> float:
@@ -77,7 +92,7 @@ def period_factor(radio: Radio, network: Network) -> float:
 def own_factor(spec: ProtocolSpec, radio: Radio, network: Network) -> float:
     """Return the factor for this protocol's periods. An overlay needs longer periods the larger the network is."""
     common = period_factor(radio, network)
-    if spec.name not in OVERLAYS:
+    if not is_overlay(spec):
         return common
     loads = control_loads(spec, radio, network, {p.name: p.default for p in spec.all_params()})
     return _first(PERIOD_FACTORS, ordered_sum(loads.values()) / OVERLAY_LOAD, common)
@@ -110,17 +125,16 @@ def bearable_load(spec: ProtocolSpec, radio: Radio, network: Network) -> float:
     """Return the share of the air time beyond which this protocol's periodic messages keep it from working."""
     if network.n <= TINY_NODES:
         return TINY_OVERLOAD
-    return SLEEPING_OVERLAY if radio.sleeps and spec.name in OVERLAYS else _most_load(radio)
+    return SLEEPING_OVERLAY if radio.sleeps and is_overlay(spec) else _most_load(radio)
 
 
 def control_loads(
     spec: ProtocolSpec, radio: Radio, network: Network, params: Mapping[str, Any]
 ) -> dict[str, float]:
     """Return the share of the air time around the busiest node that each timer needs, by the name of its period."""
-    # The first timer of a layer sends its periodic message, and most further timers only tidy up.
-    timers = {next(iter(layer.every.values())): Frames() for layer in spec.layers if layer.every}
-    timers |= {name: x for name, x in FRAMES.get(spec.name, {}).items() if name in params}
-    return {name: _air_time_s(frames, radio, network) / params[name] for name, frames in timers.items()}
+    return {
+        name: _air_time_s(frames, radio, network) / params[name] for name, frames in _frames(spec).items()
+    }
 
 
 def _air_time_s(frames: Frames, radio: Radio, network: Network) -> float:

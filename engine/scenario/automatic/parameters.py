@@ -41,16 +41,21 @@ OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
 """These parameters identify managed flooding and its subclasses. PSVR's `hop_limit` has another meaning."""
 
 
-def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) -> dict[str, Any]:
+def automatic_parameters(
+    scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, whole: Network
+) -> dict[str, Any]:
     """Return the values of the omitted parameters that differ from their declared defaults.
 
+    `survey` has the links that this protocol uses. `whole` is the network of all rivals, with the links of clients.
     Raises: ScenarioError if even the longest periods overload the radio.
     """
     if scenario.protocol_defaults == "declared":
         return {}
     network = survey.network
     given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
-    chosen: dict[str, Any] = timers(spec, scenario.radio, given, network, renewal_periods(scenario, network))
+    renewal_s = renewal_periods(scenario, whole) * period_factor(scenario.radio, whole)
+    renewal = renewal_s / period_factor(scenario.radio, network)
+    chosen: dict[str, Any] = timers(spec, scenario.radio, given, network, renewal)
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.nodes.declares_timers:
         times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
@@ -88,11 +93,11 @@ def timers(
         if p.kind == "float" and p.default and ((p.unit == "s" and not p.size) or name in hints.factors)
     }
     values, shortest = {}, {name: p.default for name, p in times.items()}
+    margin = LOSSY_EXPIRY if radio.shares_medium or radio.loss or hints.values else 1.0
     for name, p in times.items():
         if (period := times.get(p.multiple_of, p)).renews:
-            is_lossy_expiry = p is not period and bool(radio.shares_medium or radio.loss or hints.values)
             shortest[name] = p.default / period.default * RENEWAL_PERIODS[0]
-            values[name] = p.default / period.default * renewal * common * LOSSY_EXPIRY**is_lossy_expiry
+            values[name] = p.default / period.default * renewal * common * (1.0 if p is period else margin)
         else:
             is_timeout = p.role is Role.TIMEOUT or name in SILENCES
             usual = hints.timeout_factor if is_timeout else hints.period_factor
@@ -101,7 +106,9 @@ def timers(
     for name, p in times.items():
         for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:
             periods = p.default / period.default
-            values[name] = max(values[name], periods * _seconds(given, period.name, 0.0))
+            spanned = periods * margin if period.renews else periods
+            values[name] = max(values[name], spanned * _seconds(given, period.name, 0.0))
+            # A written expiry gets no margin, because more renewals would load the radio and differ from the rivals'.
             values[period.name] = min(values[period.name], _seconds(given, name, inf) / periods)
     rounded = {
         name: min(times[name].hi, float(f"{max(x, shortest[name]):.6g}")) for name, x in values.items()

@@ -5,11 +5,9 @@ from typing import Any, NamedTuple, cast
 
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
-from engine.scenario.automatic.control_load import OVERLAYS
-from engine.scenario.automatic.rate import usual_rate_per_s
 from engine.scenario.scenario import Scenario, Settled, Variant
 
-_OF_VARIANTS = ("start_s", "warmup_s", "duration_s")
+OF_VARIANTS = ("start_s", "warmup_s", "duration_s")
 """An entry of `compare` may have these times of its own, as in a link of version 3.0."""
 
 
@@ -78,36 +76,6 @@ def omits_times(scenario: Scenario) -> bool:
     return begin_s is None or written(scenario, "duration_s") is None
 
 
-def pace(scenario: Scenario) -> object:
-    """Return all that the automatic times take from the protocol and the radio. It is only tested for equality.
-
-    Rivals with an equal pace get the same times, so no network is needed to compare them.
-    """
-    radio, protocol = scenario.radio, scenario.protocol
-    speed = radio.time_scale, usual_rate_per_s(radio), radio.protocol_hints
-    if scenario.workload is None:
-        if written(scenario, "duration_s") is not None and radio.time_scale == 1:
-            return "no warm-up"
-    elif written(scenario.workload, "start_s") is not None:
-        return speed
-    has_plain_links = not (radio.shares_medium or radio.needs_metres or scenario.may_have_weak_links)
-    timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
-    return (
-        speed if has_plain_links else radio,
-        (protocol.name, timers) if timers or (radio.shares_medium and protocol.name in OVERLAYS) else None,
-        scenario.protocol_defaults,
-        scenario.link_selection,
-    )
-
-
-def pacing_rivals(scenario: Scenario) -> list[Scenario]:
-    """Return the compared runs that may delay or lengthen a scenario's own run. Raises ScenarioError."""
-    if not (scenario.compare and omits_times(scenario)):
-        return []
-    sharing = (x for x in scenario.compare if not x.values(*_OF_VARIANTS))
-    return [rival for rival in map(scenario.of, sharing) if pace(rival) != pace(scenario)]
-
-
 def compared_run(main: Settled, variant: Variant) -> Settled:
     """Return the scenario of an entry of `compare`, with the main run's times unless the entry has its own."""
     return compared_times(main, variant).written_into(main.of(variant))
@@ -118,4 +86,4 @@ def compared_times(main: Settled, variant: Variant) -> Times:
     times = Times.of(main)
     if variant.start_s is not None and written(main, "warmup_s") is None:
         times = times._replace(warmup_s=0.0)  # as after any written start
-    return times._replace(**variant.values(*_OF_VARIANTS))
+    return times._replace(**variant.values(*OF_VARIANTS))

@@ -1,10 +1,18 @@
 """Checks that rivals renew their subscriptions equally often, and when a subscription expires."""
 
+from dataclasses import replace
+
 import pytest
 
+from engine.core.errors import ScenarioError
 from engine.plugins import load
 from engine.plugins.starting_point import copy_of
-from engine.registry import BUILT_IN, add
+from engine.registry import BUILT_IN, PROTOCOLS, add
+from engine.run.setup.checks import checked
+from engine.run.setup.settled import settled
+from engine.scenario.automatic.control_load import control_loads
+from engine.scenario.automatic.shared_times import Times
+from engine.scenario.scenario import load_scenario
 from tests.engine.scenario.automatic.test_automatic_values import LINE, RANDOM, TRAFFIC, document, started
 
 RENEWALS = {
@@ -14,6 +22,11 @@ RENEWALS = {
     "source-trees": "prune_s",
 }
 IEEE = {"kind": "log-distance"}
+TWELVE = {"kind": "geometric", "n": 12, "mean_degree": 4}
+
+
+def chosen(given):
+    return checked(load_scenario(given), drawn=False)
 
 
 def renewals_s(topology, **fields):
@@ -79,9 +92,50 @@ def test_a_subscription_expires_later_where_frames_get_lost(radio, leases):
     assert params["forget_s"] == leases * params["lease_s"]
 
 
-@pytest.mark.parametrize("radio", [{"kind": "ideal"}, IEEE])
-def test_the_expiry_follows_a_written_lease(radio):
-    assert started(document(LINE, "psvr", {"lease_s": 40}, radio=radio)).params["forget_s"] == 100
+@pytest.mark.parametrize(
+    ("radio", "leases"), [({"kind": "ideal"}, 2.5), ({"kind": "ideal", "loss": 0.1}, 7.5), (IEEE, 7.5)]
+)
+@pytest.mark.parametrize("lease_s", [2, 6, 10, 40])
+def test_the_expiry_follows_a_written_lease(radio, leases, lease_s):
+    params = chosen(document(LINE, "psvr", {"lease_s": lease_s}, radio=radio)).params
+    assert params["forget_s"] == leases * lease_s
+
+
+def test_the_longest_lease_gets_the_longest_expiry():
+    assert chosen(document(LINE, "psvr", {"lease_s": 600}, radio=IEEE)).params["forget_s"] == 2000
+
+
+@pytest.mark.parametrize(("forget_s", "lease_s"), [(900, 120), (300, 120), (100, 40)])
+def test_a_written_expiry_shortens_the_lease_only_if_it_spans_too_few(forget_s, lease_s):
+    given = document(LINE, "psvr", {"forget_s": forget_s}, radio={"kind": "lora"})
+    assert chosen(given).params["lease_s"] == lease_s
+
+
+@pytest.mark.parametrize(("clients", "subscribers"), [(60, 10), (120, 10), (120, 30)])
+def test_the_links_of_clients_count_for_the_renewals_of_all_protocols(clients, subscribers):
+    fields = {"radio": {"kind": "unit-disk"}, "clients": {"count": clients}}
+    fields["workload"] = {"subscribers": subscribers}
+    assert len({chosen(document(TWELVE, name, **fields)).params[p] for name, p in RENEWALS.items()}) == 1
+
+
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_a_renamed_protocol_gets_the_automatic_values_of_its_original(monkeypatch, name):
+    def values(protocol, radio):
+        given = document(TWELVE, protocol, radio=radio, workload=TRAFFIC if BUILT_IN[name].services else None)
+        try:
+            run = chosen(given)
+        except ScenarioError as error:
+            return error.problem
+        rival = document(TWELVE, "flooding", radio=radio, compare=[{"protocol": {"name": protocol}}])
+        loads = control_loads(PROTOCOLS[protocol], run.scenario.radio, run.network, run.params)
+        return run.params, loads, Times.of(run.scenario), Times.of(settled(load_scenario(rival))[0])
+
+    monkeypatch.setitem(PROTOCOLS, "renamed", replace(BUILT_IN[name], name="renamed"))
+    for radio in (
+        {"kind": "lora", "preset": "short-fast"},
+        {"kind": "unit-disk", "mac": "low-power-listening"},
+    ):
+        assert values("renamed", radio) == values(name, radio)
 
 
 def test_declared_defaults_keep_each_protocols_own_period():
