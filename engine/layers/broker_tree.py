@@ -284,7 +284,7 @@ BROKER_TREE = Layer(
             "Silence",
             "How long a node waits for a broker or a heartbeat round before it considers the broker or leader lost.",
             0.2,
-            300.0,
+            1000.0,
             "s",
             multiple_of="heartbeat_s",
             role=Role.SILENCE,

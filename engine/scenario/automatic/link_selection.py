@@ -33,6 +33,7 @@ from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.propagation import CELL_M
 from engine.radios.radio import Radio
+from engine.radios.shared_medium import SharedMedium
 from engine.scenario.link_survey import LUCK, LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -44,6 +45,8 @@ MEASURING_PERIODS, MOST_FAST = 35, 0.5
 """Links are selected unless more than this share of the nodes crosses the radio's range within so many periods."""
 TRAVEL_PERIODS, MOST_TRAVELLING = 100, 0.1
 """A protocol that floods when a route breaks is better off without thresholds if more nodes move that soon."""
+SPARE_FRAMES, FEWEST_NEIGHBOURS = 2, 8
+"""A limit on links leaves this much room in the queue. A lower limit than the second might split the network."""
 MARGIN = 0.4
 """Luck admits a weak link above its ratio too: by this share of the ratio's distance from 0 or 1."""
 
@@ -127,6 +130,19 @@ def timeout_on_all_links(
     if not scenario.may_have_weak_links or not links_last(scenario, survey.network):
         return {}
     return _timeout(spec, values, [list(mean.values()) for mean in survey.means], 1)
+
+
+def neighbour_limit(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) -> dict[str, int]:
+    """Return a limit on a node's links if a frame for each of them would not fit into the transmit queue, or {}.
+
+    A node of a tree writes to all its children at once, so it would lose the same frames in every period.
+    """
+    radio, name = scenario.radio, spec.name_of(Role.MOST_NEIGHBOURS)
+    if not (name and "tree" in spec.overlays and isinstance(radio, SharedMedium)):
+        return {}
+    most = radio.queue - SPARE_FRAMES
+    is_crowded = FEWEST_NEIGHBOURS <= most < max(map(len, survey.network.adjacency))
+    return {name: most} if is_crowded and most < max(map(len, survey.accepted(0.0).adjacency)) else {}
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:

@@ -27,7 +27,7 @@ from engine.scenario.automatic.control_load import (
     period_factor,
     renewal_periods,
 )
-from engine.scenario.automatic.link_selection import timeout_on_all_links
+from engine.scenario.automatic.link_selection import neighbour_limit, timeout_on_all_links
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -62,6 +62,7 @@ def automatic_parameters(
         chosen |= timeout_on_all_links(scenario, spec, survey, times)
     if scenario.radio.protocol_hints.is_quiet and REPEAT in declared.values():
         chosen[REPEAT.name] = QUIET_PERIODS
+    chosen |= neighbour_limit(scenario, spec, survey)
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
     if declared.keys() >= OF_MANAGED_FLOODING:

@@ -16,6 +16,7 @@ from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
 _SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
+_LONGEST_SILENCE_S = 300.0
 
 
 def parameters(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict[str, Any]:
@@ -64,7 +65,8 @@ def _timers(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict[st
             periods = p.default / period.default
             values[name] = max(values[name], periods * given.get(period.name, 0.0))
             values[period.name] = min(values[period.name], given.get(name, inf) / periods)
-    rounded = {name: min(times[name].hi, float(f"{x:.6g}")) for name, x in values.items()}
+    longest = {name: _LONGEST_SILENCE_S if name == "silence_s" else p.hi for name, p in times.items()}
+    rounded = {name: min(times[name].hi, longest[name], float(f"{x:.6g}")) for name, x in values.items()}
     return {name: x for name, x in rounded.items() if x > times[name].default}
 
 
