@@ -138,7 +138,8 @@ def test_a_stored_session_without_a_usable_snapshot_is_replayed_from_its_scenari
     tmp_path: Path, processes: bool, damage: str
 ) -> None:
     with serving(settings_for(tmp_path, processes=processes)) as server:
-        session = server.create()
+        # A session of version 0.1.0 has the declared timers.
+        session = server.create(**{"protocol_defaults": "declared"} if "0.1.0" in damage else {})
         before = play_a_while(server, session)
     with sqlite3.connect(tmp_path / "data" / "ringcast.sqlite3") as db:
         assert db.execute(f"UPDATE sessions SET {damage}").rowcount == 1
