@@ -42,13 +42,13 @@ class Growth:
     def _has_same_times(self, old: int, new: int) -> bool:
         """Return whether the old runs of a point keep their times, although a new rival may start later."""
         before, now = self.earlier.shared_times, self.sweep.shared_times
-        if not (before.may_differ or now.may_differ):
-            return True
         groups = before.group(self.earlier.digits(old)), now.group(self.sweep.digits(new))
+        if not (before.may_differ(groups[0]) or now.may_differ(groups[1])):
+            return True
         if groups not in self._keeps_times:
-            repetitions = range(self.earlier.repetitions)
-            self._keeps_times[groups] = all(
-                before.of(groups[0], k) == now.of(groups[1], k) for k in repetitions
+            # The seeds need networks, so they are examined only if other rivals decide, and up to the first difference.
+            self._keeps_times[groups] = before.deciding(groups[0]) == now.deciding(groups[1]) or all(
+                before.of(groups[0], k) == now.of(groups[1], k) for k in range(self.earlier.repetitions)
             )
         return self._keeps_times[groups]
 

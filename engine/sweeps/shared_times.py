@@ -1,7 +1,7 @@
 """Gives the points of a sweep that differ only in protocol or radio the same automatic times for each seed.
 
 Such points are *rivals*, and share the latest of their starts. A sweep may have thousands of rivals, and a run cannot
-afford to examine them all. So the sweep first finds its few slowest rivals, and then examines only these for each seed.
+afford to examine them all. So the first seed finds the few slowest rivals, and only these are examined for each seed.
 Rivals that cannot differ in their times cost nothing, and keep their automatic values.
 """
 
@@ -17,8 +17,8 @@ from engine.networks.network import Network
 from engine.run.setup.pace import pace
 from engine.run.setup.settled import with_own_times
 from engine.scenario.automatic.shared_times import Times, latest_times, omits_times
-from engine.scenario.scenario import Scenario, Settled, load_scenario
-from engine.sweeps.axes import Axis
+from engine.scenario.scenario import Scenario, Settled, dump, load_scenario
+from engine.sweeps.axes import Axis, Column
 
 TIMES = ("workload.start_s", "warmup_s", "duration_s")
 OF_RIVALS = ("protocol", "protocol_defaults", "link_selection", "radio")
@@ -26,6 +26,8 @@ MOST_EXAMINED = 4
 """The number of rivals whose times are found for each seed."""
 MOST_OF_RANGE = 16
 """The slowest rivals are sought among this many values of a range, including both ends, and among all listed values."""
+MOST_COMBINED = 100
+"""Up to this number of rivals, all are tried. Beyond it, the axes are searched one by one."""
 _MOST_KEPT = 20_000
 
 type Digits = tuple[int, ...]
@@ -51,11 +53,20 @@ class SharedTimes:
             k for k, axis in enumerate(axes) if all(c.path.split(".")[0] in OF_RIVALS for c in axis.columns)
         ]
         self._known: dict[tuple[Digits, int], _Shared] = {}
+        self._known_paces: dict[Digits, dict[str, Rival]] = {}
+        self._known_slowest: dict[Digits, list[Rival]] = {}
 
-    @cached_property
-    def may_differ(self) -> bool:
-        """Whether rivals might get different times alone. No network is built to find out."""
-        return any(len(indices) > 1 for indices in self._values.values())
+    def may_differ(self, digits: Digits) -> bool:
+        """Return whether a point's rivals might get different times alone. No network is built to find out."""
+        return bool(self._of_rivals) and len(self._paces(digits)) > 1
+
+    def effort(self, digits: Digits) -> int:
+        """Return about how many times as long as for a few rivals it takes to find a point's first times."""
+        return max(1, len(self._paces(digits)) // MOST_EXAMINED)
+
+    def deciding(self, digits: Digits) -> set[str]:
+        """Return the paces that decide a point's times. Points that differ only in their other rivals get equal times."""
+        return {self._pace(digits, rival) for rival in self._slowest(digits)}
 
     def group(self, digits: Digits) -> Digits:
         """Return the first of a point's rivals."""
@@ -67,22 +78,21 @@ class SharedTimes:
 
     def to_write(self, digits: Digits, repetition: int) -> dict[str, float]:
         """Return the times to write into a run. The slowest run needs none, and so can warn of a short duration."""
-        shared = self._shared(digits, repetition) if self.may_differ else None
+        shared = self._shared(digits, repetition) if self.may_differ(digits) else None
         return {} if shared is None or digits in shared.slowest else shared.times
 
     def _shared(self, digits: Digits, repetition: int) -> _Shared:
         key = self.group(digits), repetition
         if (shared := self._known.get(key)) is None:
-            if len(self._known) >= _MOST_KEPT:
-                self._known.clear()
             shared = _Shared({}, [])
             if runs := {
-                self._digits(digits, x): run for x, run in self._alone(digits, self._slowest, repetition)
+                self._digits(digits, x): run
+                for x, run in self._alone(digits, self._slowest(digits), repetition)
             }:
                 times = latest_times(alone := list(runs.values()))
                 slowest = [point for point, run in runs.items() if Times.of(run) == times and not run.compare]
                 shared = _Shared(times.omitted_by(alone[0]), slowest)
-            self._known[key] = shared
+            _keep(self._known, key, shared)
         return shared
 
     def _digits(self, digits: Digits, rival: Rival) -> Digits:
@@ -102,45 +112,93 @@ class SharedTimes:
 
     @cached_property
     def _values(self) -> dict[int, list[int]]:
-        """By axis, one index for each pace of its values, beginning with the ends."""
+        """By axis of rivals, the indices to try. They are sorted by value, so that the written order plays no part."""
         found = {}
         for k in self._of_rivals:
-            size = self._axes[k].size
-            count = size if self._axes[k].columns[0].steps.values else min(size, MOST_OF_RANGE)
-            inner = (i * (size - 1) // (count - 1) for i in range(count - 2, 0, -1))
-            by_pace: dict[str, int] = {}
-            for j in dict.fromkeys((size - 1, 0, *inner)):
-                if any(paces := [self._pace(k, j, end) for end in (0, -1)]):
-                    by_pace.setdefault(repr(paces), j)
-            if by_pace:
-                found[k] = list(by_pace.values())
+            size, columns = self._axes[k].size, self._axes[k].columns
+            count = size if columns[0].steps.values else min(size, MOST_OF_RANGE)
+            indices = (i * (size - 1) // max(1, count - 1) for i in range(count))
+            found[k] = [j for _, j in sorted((dump([c.at(j) for c in columns]), j) for j in indices)]
         return found
 
-    def _pace(self, k: int, j: int, end: int) -> object:
-        """Return the pace of value j of axis k with the first (0) or last (-1) other values, if it omits a time."""
-        digits = tuple(j if i == k else end % axis.size for i, axis in enumerate(self._axes))
-        with suppress(ScenarioError):
-            if omits_times(scenario := load_scenario(self._as_written(digits, 0))):
-                return pace(scenario)
-        return None
+    @cached_property
+    def _is_small(self) -> bool:
+        return prod(map(len, self._values.values())) <= MOST_COMBINED
 
     @cached_property
-    def _slowest(self) -> list[Rival]:
-        """The rivals that start latest at the first point and seed, or all rivals if they are few."""
-        values = self._values
-        if prod(map(len, values.values())) <= MOST_EXAMINED:
-            return [dict(zip(values, indices, strict=True)) for indices in product(*values.values())]
-        # A slower value on one axis is slower whatever the other axes have, so the axes are searched one by one.
-        first = (0,) * len(self._axes)
-        ranked: list[Rival] = [{k: indices[0] for k, indices in values.items()}]
-        known: dict[Digits, tuple[float, float]] = {}
-        for k, indices in values.items():
-            ranked += [{**ranked[0], k: j} for j in indices[1:]]
-            new = [rival for rival in ranked if self._digits(first, rival) not in known]
-            for rival, run in self._alone(first, new, 0):
-                known[self._digits(first, rival)] = Times.of(run).begin_s, run.duration_s
-            ranked.sort(key=lambda rival: known.get(self._digits(first, rival), (0.0, 0.0)), reverse=True)
-        return ranked[:MOST_EXAMINED]
+    def _of_kinds(self) -> list[int]:
+        """The other axes that may change a pace. One number instead of another does not."""
+        return [
+            k
+            for k, axis in enumerate(self._axes)
+            if k not in self._of_rivals and not all(map(_has_only_numbers, axis.columns))
+        ]
+
+    def _paces(self, digits: Digits) -> dict[str, Rival]:
+        """Return one of a point's rivals for each pace. Of many rivals, each value is tried with the other axes' ends."""
+        key = tuple(digits[k] for k in self._of_kinds)
+        if (found := self._known_paces.get(key)) is None:
+            values, found = self._values, {}
+            rivals: list[Rival]
+            if self._is_small:
+                rivals = [dict(zip(values, x, strict=True)) for x in product(*values.values())]
+            else:
+                ends = ({k: indices[end] for k, indices in values.items()} for end in (0, -1))
+                rivals = [end | {k: j} for end in ends for k, indices in values.items() for j in indices]
+            for rival in rivals:
+                if its_pace := self._pace(digits, rival):
+                    found.setdefault(its_pace, rival)
+            if found or self._writes_times(digits, rivals[0]):  # another number may make the point valid
+                _keep(self._known_paces, key, found)
+        return found
+
+    def _writes_times(self, digits: Digits, rival: Rival) -> bool:
+        return (scenario := self._scenario(digits, rival)) is not None and not omits_times(scenario)
+
+    def _pace(self, digits: Digits, rival: Rival) -> str:
+        """Return a rival's pace as text, or "" if it is invalid or writes its times."""
+        scenario = self._scenario(digits, rival)
+        return repr(pace(scenario)) if scenario is not None and omits_times(scenario) else ""
+
+    def _scenario(self, digits: Digits, rival: Rival) -> Scenario | None:
+        with suppress(ScenarioError):  # the rival's row reports the error
+            return load_scenario(self._as_written(self._digits(digits, rival), 0))
+        return None
+
+    def _slowest(self, digits: Digits) -> list[Rival]:
+        """Return the rivals of a point that start latest on the first seed, or all that differ if they are few."""
+        paces = self._paces(digits)
+        if len(paces) <= (MOST_EXAMINED if self._is_small else 1):
+            return list(paces.values())
+        if (found := self._known_slowest.get(group := self.group(digits))) is None:
+            _keep(self._known_slowest, group, found := self._ranked(group)[:MOST_EXAMINED])
+        return found
+
+    def _ranked(self, digits: Digits) -> list[Rival]:
+        """Return rivals of different paces, beginning with the one that starts latest on the first seed."""
+        untried, timed = dict(self._paces(digits)), list[tuple[tuple[float, float], Rival]]()
+        tried: set[str] = set()
+        while untried:
+            tried.update(untried)
+            for rival, run in self._alone(digits, list(untried.values()), 0):
+                timed.append(((Times.of(run).begin_s, run.duration_s), rival))
+            timed.sort(key=lambda x: x[0], reverse=True)
+            if self._is_small or not timed:
+                break
+            # A value may be slow only with another, such as an overlay on LoRa. So vary the slowest rival until it stays.
+            near = ({**timed[0][1], k: j} for k, indices in self._values.items() for j in indices)
+            untried = {x: rival for rival in near if (x := self._pace(digits, rival)) and x not in tried}
+        return [rival for _, rival in timed]
+
+
+def _has_only_numbers(column: Column) -> bool:
+    return all(type(x) in (int, float) for x in column.steps.values or ())
+
+
+def _keep[K, V](known: dict[K, V], key: K, value: V) -> None:
+    if len(known) >= _MOST_KEPT:
+        known.clear()
+    known[key] = value
 
 
 def _links(scenario: Scenario) -> str:

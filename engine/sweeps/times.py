@@ -42,20 +42,20 @@ class Times:
 
     def _with_shared_times(self, point: int, scenario: Scenario) -> Scenario:
         sweep = self._sweep
-        if not sweep.shared_times.may_differ:
+        if not sweep.shared_times.may_differ(sweep.digits(point)):
             return scenario
         if (group := sweep.shared_times.group(sweep.digits(point))) not in self._groups:
-            self._count_nodes(point)
+            self._count_nodes(point, sweep.shared_times.effort(group))
             self._groups.add(group)
         times = sweep.shared_times.of(group, 0)
         return load_scenario(varied(sweep.as_written(point * sweep.repetitions), times))
 
-    def _count_nodes(self, point: int) -> None:
+    def _count_nodes(self, point: int, effort: int = 1) -> None:
         document = self._sweep.as_written(point * self._sweep.repetitions)
         nodes = node_count(document["topology"]) or _LEAST_NODES
         if nodes > self._nodes_left:
             raise _TooLarge
-        self._nodes_left -= nodes
+        self._nodes_left -= nodes * effort
 
     def _network(self, point: int) -> Network:
         self._count_nodes(point)

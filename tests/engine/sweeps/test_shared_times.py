@@ -1,6 +1,7 @@
 """Tests that the rivals of a sweep share the latest of their starts, and that a timeout follows a period on an axis."""
 
 import json
+from itertools import permutations
 
 import pytest
 
@@ -9,7 +10,7 @@ from engine.run.setup.checks import checked
 from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import written_into
 from engine.scenario.scenario import Scenario, load_scenario
-from engine.sweeps import checks
+from engine.sweeps import checks, shared_times
 from engine.sweeps.growth import growth
 from engine.sweeps.static_runs import play_routes
 from tests.engine.sweeps.test_automatic import RANDOM, alone, rows_of, sweep_of
@@ -152,6 +153,41 @@ def test_a_grown_sweep_keeps_its_rows_unless_the_new_value_delays_the_start():
     assert kept([120], [2, 120]) == [1]
     assert kept([2, 30], [2, 30, 120]) == [None, None]
     assert kept([2], [2, 120]) == [None]
+
+
+@pytest.mark.parametrize("most_combined", [1, 100])
+def test_the_order_of_the_values_does_not_hide_the_slowest_rival(monkeypatch, most_combined):
+    monkeypatch.setattr(shared_times, "MOST_COMBINED", most_combined)
+    base = {"topology": {"kind": "geometric", "n": 12, "mean_degree": 4}, "workload": {"rate_per_s": 0.01}}
+    radios = [{"kind": "ideal"}, {"kind": "lora", "preset": "short-fast"}, {"kind": "ideal", "loss": 0.1}]
+    for names in permutations(["rb", "psvr"]):
+        for order in permutations(radios):
+            sweep = sweep_of(base, ("protocol.name", list(names)), ("radio", list(order)))
+            slowest = times_of(sweep.as_written(3 * names.index("rb") + order.index(radios[1])))
+            assert {times_of(sweep.document(run)) for run in range(6)} == {slowest}
+
+
+def test_a_start_that_another_axis_writes_does_not_hide_the_slowest_rival():
+    workloads = [{"start_s": 5}, {"publishers": 1}, {"start_s": 6}]
+    sweep = sweep_of(PSVR, ("workload", workloads), (LEASE, [2, 120]))
+    assert times_of(sweep.document(2)) == times_of(sweep.as_written(3)) > times_of(sweep.as_written(2))
+
+
+@pytest.mark.parametrize(
+    ("axis", "before", "added", "kept", "seeds"),
+    [
+        (LEASE, [30, 60, 90, 120], 2, 0, {1}),
+        ("radio", [{"loss": 0.1}, {"delay_s": 0.01}], {"delay_s": 0.02}, 0, set()),
+        (LEASE, [2, 30], 120, None, {1}),
+    ],
+)
+def test_growth_examines_no_further_seed_if_the_result_is_known(
+    monkeypatch, axis, before, added, kept, seeds
+):
+    grown = growth(*(sweep_of(PSVR, (axis, x), repetitions=50) for x in (before, [*before, added])))
+    built, build = set(), Scenario.network
+    monkeypatch.setattr(Scenario, "network", lambda self, **kw: built.add(self.seed) or build(self, **kw))
+    assert (grown.point(0), built) == (kept, seeds)
 
 
 def test_the_checks_of_a_sweep_see_the_shared_times():
