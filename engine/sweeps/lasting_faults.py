@@ -4,8 +4,7 @@ from contextlib import suppress
 from itertools import product
 from math import prod
 
-from engine.commands.lasting import LASTING, lasting_until_s
-from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.commands.lasting import LASTING, faults_last
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.scenario.scenario import load_event
@@ -26,9 +25,7 @@ def is_cut_off(sweep: Sweep, point: int) -> bool:
             for x in (given if isinstance(given, list) else ())
             if isinstance(x, dict) and (x.get("do") in LASTING or x.get("t") == end_s)
         ]
-        return lasting_until_s(events, end_s, (0.0, end_s)) is not None or any(
-            x.t == end_s and x.disturbs and not isinstance(x, Subscribe | Unsubscribe) for x in events
-        )
+        return faults_last(events, end_s, (0.0, end_s))
     return False
 
 

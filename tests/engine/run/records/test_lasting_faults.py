@@ -9,7 +9,7 @@ from engine.run.report import run_report
 from engine.sweeps import load_sweep
 from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.formats import format_numbered
-from engine.sweeps.lasting_faults import cut_off_points
+from engine.sweeps.lasting_faults import cut_off_points, is_cut_off
 from ringcast.cli.summary import _healing
 from tests.engine.support import document_of, play
 
@@ -76,6 +76,19 @@ def test_a_session_shows_no_time_at_the_end_but_heals_if_it_goes_on(event):
     run.advance(80)
     assert None not in values(run)
     assert "is_cut_off" not in reading_of(run)
+
+
+@pytest.mark.parametrize("ratio", [0, 0.5])
+def test_a_change_of_a_trace_at_the_last_instant_counts_like_one_just_before(ratio):
+    def traced(t):
+        ratios = [[[0, 1, 1]], [[0, 1, 1]], [[0, 1, 1], [t, ratio, ratio]]]
+        topology = {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "trace": {"ratios": ratios}}
+        return document_of("psvr", topology | {"links": [["a", "b"], ["b", "c"], ["a", "c"]]}, [], END_S)
+
+    run, earlier = play(traced(END_S)), play(traced(END_S - 0.001))
+    assert "faults_last" not in run_report(run)["stabilisation"]["healing"]
+    assert not is_cut_off(load_sweep({"version": 1, "base": traced(END_S)}), 0)
+    assert values(run) == values(earlier)
 
 
 def test_a_sweep_knows_these_points_and_warns_about_their_earlier_results():
