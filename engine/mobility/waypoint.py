@@ -74,7 +74,8 @@ class Waypoint(Mobility):
     steady_start: Boolean | None = Field(
         default=None,
         description="mobile nodes start with the positions, speeds and pauses that they have in the long run; "
-        "false: they set off from the network's positions; automatic: true in a random geometric network without clients",
+        "false: they set off from the network's positions; automatic: true in a random geometric network without clients, "
+        "unless the nodes hardly move",
     )
     step_s: Step = 0.1
 

@@ -14,12 +14,13 @@ from engine.core.errors import ScenarioError
 from engine.core.ordered_sum import ordered_sum
 from engine.core.portable_math import LN10, log
 from engine.documents.limits import most_links
-from engine.documents.written import with_automatic
+from engine.documents.written import with_automatic, written
 from engine.layers.good_links import USABLE
 from engine.mobility.mobility import Mobility
 from engine.mobility.waypoint import Waypoint
 from engine.networks.network import Network, linked_within, numbered
-from engine.networks.random_networks import Geometric
+from engine.networks.random_networks import Geometric, range_for_degree
+from engine.networks.source import Source
 from engine.radios.propagation import TYPICAL_BYTES, Propagation
 from engine.radios.radio import Radio
 from engine.radios.scalar import normal
@@ -27,10 +28,28 @@ from engine.radios.sites import Sites
 
 FEW = 0.2
 """Up to this share of the nodes, or a single node, raises the mean degree by less than 5 % by crowding the centre."""
+SPAN_S = 300.0
+"""The usual measured time of a run, before the radio's `time_scale`."""
+STILL_OF_RANGE, STILL_OF_SPACING = 0.1, 0.25
+"""Nodes hardly move if in that time they cover at most this share of the range, or of the radio's `spacing_m`."""
 _ALMOST = 1 - 1e-9
 """Rounding errors must not put the degree of a complete network out of reach."""
 _SHADOWS = 32
 """The number of equally likely values that stand for the shadowing."""
+
+
+def moves_far(topology: Source, radio: Radio, mobility: Waypoint) -> bool:
+    """Return whether the nodes of a random network move far enough in a run of the usual length to change its density.
+
+    Neither the duration nor the radio's power counts, so that they do not change the first positions.
+    """
+    if not isinstance(topology, Geometric):
+        return False
+    if radio.spacing_m:
+        return mobility.speeds[1] * SPAN_S * radio.time_scale > STILL_OF_SPACING * radio.spacing_m
+    side_m = written(topology, "side_m") or mobility.written_side_m or topology.side_m
+    range_m = topology.range_m or side_m * range_for_degree(topology.count, topology.mean_degree or 0.0)
+    return mobility.speeds[1] * SPAN_S > STILL_OF_RANGE * range_m
 
 
 def mobile_network(topology: Geometric, radio: Radio, seed: int, mobility: Mobility) -> Network:

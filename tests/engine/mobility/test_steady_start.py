@@ -120,6 +120,16 @@ def test_one_mobile_node_leaves_the_other_nodes_and_their_links_alone(radio, mob
         assert others(mobile.network()) == others(static.network())
 
 
+@pytest.mark.parametrize("radio", ["ideal", "log-distance", "lora"])
+def test_nodes_that_hardly_move_get_the_static_network_whatever_the_duration(radio):
+    for seed in range(1, 4):
+        slow = document(WAYPOINT | {"speed_m_per_s": 0.01}, radio, seed=seed, duration_s=10 ** (2 * seed))
+        mobile, static = (load_scenario(x).network() for x in (slow, slow | {"mobility": {"kind": "static"}}))
+        assert (mobile.x, mobile.links, len(mobile.components())) == (static.x, static.links, 1)
+    walking = load_scenario(document(WAYPOINT | {"speed_m_per_s": 1}, radio, duration_s=1))
+    assert walking.with_mobility().mobility.steady_start is True
+
+
 def test_the_picture_of_a_sweep_shows_the_first_positions():
     given = document(WAYPOINT, "log-distance")
     assert network_of(given).picture.x == pytest.approx(load_scenario(given).network().x, rel=1e-4)
