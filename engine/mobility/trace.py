@@ -1,6 +1,6 @@
 """Defines the mobility model in which nodes follow given paths, such as recorded movements."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from math import inf, sqrt
 from typing import Annotated, Literal, TypeAlias
@@ -51,20 +51,19 @@ class Trace(Mobility):
         legs = (leg for stops in self.paths.values() for leg in pairwise(stops))
         return min(((b if self.jumps else a)[0] for a, b in legs if a[1:] != b[1:]), default=inf)
 
-    def moves_s(self) -> Iterator[float]:
-        """Yield the beginning and the end of each move, including the way to a first waypoint after 0 s."""
-        for stops in self.paths.values():
-            moves = [(a[0], b[0]) for a, b in pairwise(stops) if a[1:] != b[1:]]
-            for begin_s, end_s in [(0.0, stops[0][0]), *moves]:
-                if end_s > 0:
-                    yield from (end_s,) if self.jumps else (begin_s, end_s)
+    def moves_s(self, network: Callable[[], Network]) -> Iterator[float]:
+        """Yield the beginning and the end of each move. `network` is called only for a first waypoint after 0 s."""
+        for node, stops in self.paths.items():
+            path = stops if stops[0][0] == 0 else (_initial_stop(network(), node), *stops)
+            for a, b in pairwise(path):
+                if a[1:] != b[1:] and b[0] > 0:
+                    yield from (b[0],) if self.jumps else (a[0], b[0])
 
     def travellers(self, network: Network, distance_m: float, within_s: float) -> int:
         """Count the nodes that get this far from their start, and are at times fast enough to do so within this time."""
 
         def travels(node: str, stops: Sequence[Stop]) -> bool:
-            v = network.index(node, f"mobility.paths.{node}")
-            path = stops if stops[0][0] == 0 else ((0.0, network.x[v], network.y[v]), *stops)
+            path = stops if stops[0][0] == 0 else (_initial_stop(network, node), *stops)
             is_fast = any(_metres(a, b) * within_s > distance_m * (b[0] - a[0]) for a, b in pairwise(path))
             return is_fast and any(_metres(path[0], stop) > distance_m for stop in stops)
 
@@ -87,6 +86,11 @@ class Trace(Mobility):
         stops_x, stops_y = zip(*((x, y) for stops in self.paths.values() for _, x, y in stops), strict=True)
         x, y = (*network.x, *stops_x), (*network.y, *stops_y)
         return Ways(self.step_s, legs, ((min(x), min(y)), (max(x), max(y))))
+
+
+def _initial_stop(network: Network, node: str) -> Stop:
+    v = network.index(node, f"mobility.paths.{node}")
+    return 0.0, network.x[v], network.y[v]
 
 
 def _metres(a: Stop, b: Stop) -> float:

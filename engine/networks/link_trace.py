@@ -67,9 +67,13 @@ class LinkTrace(Part):
         times = (change[0] for history in self.ratios for change in history if change[0] > self.start_s)
         return (min(times, default=inf) - self.start_s) / self.speed if self.speed else inf
 
+    def end_s(self) -> float:
+        """Return the second of the trace at which the last link changes, or 0."""
+        return max((history[-1][0] for history in self.ratios if history), default=0.0)
+
     def last_change_s(self) -> float:
         """Return the second of the run at which the last link changes after the start, or infinity."""
-        last_s = max((history[-1][0] for history in self.ratios if history), default=0.0)
+        last_s = self.end_s()
         return (last_s - self.start_s) / self.speed if self.speed and last_s > self.start_s else inf
 
     def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:

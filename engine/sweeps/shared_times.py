@@ -15,9 +15,9 @@ from typing import Any, NamedTuple
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.run.setup.pace import pace
-from engine.run.setup.settled import with_own_times
-from engine.scenario.automatic.shared_times import Times, latest_times, omits_times
-from engine.scenario.scenario import Scenario, Settled, dump, load_scenario
+from engine.run.setup.settled import timed
+from engine.scenario.automatic.shared_times import Timed, Times, latest_times, omits_times
+from engine.scenario.scenario import Scenario, dump, load_scenario
 from engine.sweeps.axes import Axis, Column
 
 TIMES = ("workload.start_s", "warmup_s", "duration_s")
@@ -89,9 +89,13 @@ class SharedTimes:
                 self._digits(digits, x): run
                 for x, run in self._alone(digits, self._slowest(digits), repetition)
             }:
-                times = latest_times(alone := list(runs.values()))
-                slowest = [point for point, run in runs.items() if Times.of(run) == times and not run.compare]
-                shared = _Shared(times.omitted_by(alone[0]), slowest)
+                times = latest_times(timed_runs := list(runs.values()))
+                slowest = [
+                    point
+                    for point, run in runs.items()
+                    if Times.of(run.alone) == times and not run.alone.compare
+                ]
+                shared = _Shared(times.omitted_by(timed_runs[0].alone), slowest)
             _keep(self._known, key, shared)
         return shared
 
@@ -100,7 +104,7 @@ class SharedTimes:
 
     def _alone(
         self, digits: Digits, rivals: Sequence[Rival], repetition: int
-    ) -> Iterator[tuple[Rival, Settled]]:
+    ) -> Iterator[tuple[Rival, Timed]]:
         """Yield the valid rivals of a point that omit a time, each with the times that it would get alone."""
         networks: dict[str, Callable[[], Network]] = {}
         for rival in rivals:
@@ -108,7 +112,7 @@ class SharedTimes:
                 scenario = load_scenario(self._with_area(self._digits(digits, rival), repetition))
                 if omits_times(scenario):
                     build = cache(partial(scenario.network, drawn=False))
-                    yield rival, with_own_times(scenario, networks.setdefault(_links(scenario), build))
+                    yield rival, timed(scenario, networks.setdefault(_links(scenario), build))
 
     @cached_property
     def _values(self) -> dict[int, list[int]]:
@@ -181,7 +185,7 @@ class SharedTimes:
         while untried:
             tried.update(untried)
             for rival, run in self._alone(digits, list(untried.values()), 0):
-                timed.append(((Times.of(run).begin_s, run.duration_s), rival))
+                timed.append(((Times.of(run.alone).begin_s, run.alone.duration_s), rival))
             timed.sort(key=lambda x: x[0], reverse=True)
             if self._is_small or not timed:
                 break

@@ -6,7 +6,7 @@ from engine.documents.written import with_automatic
 from engine.networks.network import Network
 from engine.networks.node_count import node_count
 from engine.run.batch import varied
-from engine.run.setup.settled import with_own_times
+from engine.run.setup.settled import timed
 from engine.scenario.scenario import Scenario, Settled, load_scenario
 from engine.sweeps.grid import Sweep
 from engine.sweeps.shared_times import Digits
@@ -35,7 +35,7 @@ class Times:
         if same not in self._settled:
             try:
                 shared = self._with_shared_times(point, scenario)
-                self._settled[same] = with_own_times(shared, cache(partial(self._network, point)))
+                self._settled[same] = timed(shared, cache(partial(self._network, point))).alone
             except _TooLarge:
                 return None
         return with_automatic(self._settled[same], protocol=scenario.protocol)

@@ -13,8 +13,8 @@ from engine.scenario.scenario import Settled, load_event
 class StoredBranch:
     """A branch as plain data. Its events are the first `common` events of the current branch, followed by `events`.
 
-    A command may write the duration or the sizes of tables, so that the run keeps these automatic values. `duration_s` and
-    `params` have what the commands of this branch have written.
+    A command may write the duration, the delay of traces or the sizes of tables, so that the run keeps these automatic
+    values. `duration_s`, `trace_delay_s` and `params` have what the commands of this branch have written.
     """
 
     id: int
@@ -28,6 +28,7 @@ class StoredBranch:
     reached: int
     duration_s: float | None = None
     params: dict[str, Any] = field(default_factory=dict)
+    trace_delay_s: float | None = None
 
 
 @dataclass
@@ -65,6 +66,7 @@ def _stored(branch: Branch, current: Branch) -> StoredBranch:
         expected=branch.expected,
         reached=branch.reached,
         duration_s=written(branch.scenario, "duration_s"),
+        trace_delay_s=written(branch.scenario, "trace_delay_s"),
         params={name: x for name, x in params.items() if x != common_params.get(name)},
     )
 
@@ -103,8 +105,8 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
 
 def _with_written_values(scenario: Settled, entry: StoredBranch) -> Settled:
     """Return the current branch's scenario with the values that the commands of another branch have written."""
-    if entry.duration_s is not None:
-        scenario = scenario.model_copy(update={"duration_s": entry.duration_s})
+    times = {"duration_s": entry.duration_s, "trace_delay_s": entry.trace_delay_s}
+    scenario = scenario.model_copy(update={name: x for name, x in times.items() if x is not None})
     if entry.params:
         choice = scenario.protocol.model_copy(update={"params": scenario.protocol.params | entry.params})
         scenario = scenario.model_copy(update={"protocol": choice})

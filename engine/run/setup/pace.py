@@ -35,16 +35,17 @@ def pace(scenario: Scenario) -> object:
     """
     radio, protocol = scenario.radio, scenario.protocol
     speed = radio.time_scale, usual_rate_per_s(radio), radio.protocol_hints
+    timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
+    own = (protocol.name, timers) if timers or _has_own_periods(scenario) else None
     if scenario.workload is None:
         if written(scenario, "duration_s") is not None and radio.time_scale == 1:
             return "no warm-up"
-    elif written(scenario.workload, "start_s") is not None:
+    elif written(scenario.workload, "start_s") is not None and own is None:
         return speed
     has_plain_links = not (radio.shares_medium or radio.needs_metres or scenario.may_have_weak_links)
-    timers = {name: x for name, x in protocol.params.items() if name.endswith("_s") or "quality" in name}
     return (
         speed if has_plain_links else radio,
-        (protocol.name, timers) if timers or _has_own_periods(scenario) else None,
+        own,
         scenario.protocol_defaults,
         scenario.link_selection,
     )

@@ -8,9 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.written import with_automatic
 from engine.networks.network import Network
 from engine.run.setup.pace import pacing_protocol, pacing_rivals
-from engine.scenario.automatic.shared_times import latest_times
-from engine.scenario.automatic.start_up import start_up_s
-from engine.scenario.automatic.traffic import with_traffic
+from engine.scenario.automatic.shared_times import Timed, latest_times
 from engine.scenario.scenario import Scenario, Settled
 
 
@@ -23,22 +21,27 @@ def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Networ
     network = scenario.network(drawn=drawn)
     if field := scenario.automatic_field(network):
         scenario = with_automatic(scenario, mobility=with_automatic(scenario.mobility, **field))
-    alone = [with_own_times(scenario, lambda: network)]
+    runs = timed_runs(scenario, network)
+    if len(runs) == 1:
+        return runs[0].alone, network
+    times = latest_times(runs)
+    start_s = times.start_s
+    own = runs[0].alone if start_s is None else runs[0].starting(lambda: start_s)
+    return times.chosen_for(own), network
+
+
+def timed_runs(scenario: Scenario, network: Network) -> list[Timed]:
+    """Return the scenario's own run, and then the compared runs that may change its times. Raises ScenarioError."""
+    runs = [timed(scenario, lambda: network)]
     for rival in pacing_rivals(scenario):
         own_network = (
             (lambda: network) if rival.radio == scenario.radio else partial(rival.network, drawn=False)
         )
         with suppress(ScenarioError):  # the rival's own run reports the error
-            alone.append(with_own_times(rival, cache(own_network)))
-    if len(alone) == 1:
-        return alone[0], network
-    times = latest_times(alone)
-    start_s = times.start_s
-    own = alone[0] if start_s is None else with_traffic(scenario, lambda: network, lambda: start_s)
-    return times.chosen_for(own), network
+            runs.append(timed(rival, cache(own_network)))
+    return runs
 
 
-def with_own_times(scenario: Scenario, network: Callable[[], Network]) -> Settled:
+def timed(scenario: Scenario, network: Callable[[], Network]) -> Timed:
     """Return the scenario with the automatic times and rate that it gets without rivals. Raises ScenarioError."""
-    spec = pacing_protocol(scenario)
-    return with_traffic(scenario, network, lambda: start_up_s(scenario, network(), spec))
+    return Timed(scenario, network, pacing_protocol(scenario))

@@ -21,11 +21,12 @@ measurements behind the values.
 """
 
 from collections.abc import Mapping
-from math import ceil, floor, log
+from math import ceil, floor
 from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.ordered_sum import ordered_sum
+from engine.core.portable_math import log
 from engine.core.promises import Promise
 from engine.layers import fallback_flood
 from engine.layers.neighbourhood import STEP

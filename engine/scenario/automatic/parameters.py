@@ -58,7 +58,10 @@ def automatic_parameters(
     chosen: dict[str, Any] = timers(spec, scenario.radio, given, network, renewal)
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.nodes.declares_timers:
-        times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
+        times = {
+            name: written_numbers(given).get(name, chosen.get(name, p.default))
+            for name, p in declared.items()
+        }
         chosen |= timeout_on_all_links(scenario, spec, survey, times)
     if scenario.radio.protocol_hints.is_quiet and REPEAT in declared.values():
         chosen[REPEAT.name] = QUIET_PERIODS
@@ -108,19 +111,18 @@ def timers(
         for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:
             periods = p.default / period.default
             spanned = periods * margin if period.renews else periods
-            values[name] = max(values[name], spanned * _seconds(given, period.name, 0.0))
+            values[name] = max(values[name], spanned * written_numbers(given).get(period.name, 0.0))
             # A written expiry gets no margin, because more renewals would load the radio and differ from the rivals'.
-            values[period.name] = min(values[period.name], _seconds(given, name, inf) / periods)
+            values[period.name] = min(values[period.name], written_numbers(given).get(name, inf) / periods)
     rounded = {
         name: min(times[name].hi, float(f"{max(x, shortest[name]):.6g}")) for name, x in values.items()
     }
     return {name: x for name, x in rounded.items() if name not in given and x != times[name].default}
 
 
-def _seconds(given: Mapping[str, Any], name: str, otherwise: float) -> float:
-    """Return a written time. An invalid value counts as omitted here, because validation follows."""
-    value = given.get(name)
-    return value if isinstance(value, int | float) and 0 < value <= MAX_TIME_S else otherwise
+def written_numbers(given: Mapping[str, Any]) -> dict[str, float]:
+    """Return the written times and thresholds. An invalid value counts as omitted here, because validation follows."""
+    return {name: x for name, x in given.items() if isinstance(x, int | float) and 0 < x <= MAX_TIME_S}
 
 
 def _check_periods(

@@ -33,8 +33,13 @@ def rate_per_s(scenario: Scenario, network: Callable[[], Network]) -> float:
     publishers = _publishers(scenario, scenario.workload, network) or 1
     frame_s = max(SHORTEST_FRAME_S, radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes))
     most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers) + 1e-12
+    return at_most(usual, most)
+
+
+def at_most(rate: float, most: float) -> float:
+    """Return the rate, or else the highest of the round rates 0.5, 0.2, 0.1, 0.05 and so on within this limit."""
     rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
-    return usual if usual <= most else next(rate for rate in rates if rate <= most)
+    return rate if rate <= most else next(x for x in rates if x <= most)
 
 
 def _publishers(scenario: Scenario, workload: Workload, network: Callable[[], Network]) -> int:

@@ -1,10 +1,14 @@
 """Gives compared runs the same automatic start, warm-up and duration, and with them the same publications."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import cached_property
 from typing import Any, NamedTuple, cast
 
-from engine.documents.limits import MAX_TIME_S
+from engine.core.declare import ProtocolSpec
 from engine.documents.written import with_automatic, written
+from engine.networks.network import Network
+from engine.scenario.automatic.start_up import start_up_s
+from engine.scenario.automatic.traffic import with_traffic
 from engine.scenario.scenario import Scenario, Settled, Variant
 
 OF_VARIANTS = ("start_s", "warmup_s", "duration_s")
@@ -56,17 +60,31 @@ class Times(NamedTuple):
         return cast(Settled, scenario.model_copy(update=changes))
 
 
-def latest_times(rivals: Sequence[Settled]) -> Times:
-    """Return the times of the rival that is ready last, with a duration that shortens no measurement.
+class Timed:
+    """A run with the times that it gets `alone`. For the arguments, see `with_traffic`. Raises ScenarioError."""
 
-    Each rival has the times that it would get alone. All rivals write the same times, if any.
+    def __init__(self, scenario: Scenario, network: Callable[[], Network], spec: ProtocolSpec | None) -> None:
+        self._scenario, self._network, self._spec = scenario, network, spec
+        self.alone = self.starting(lambda: self.ready_s)
+
+    @cached_property
+    def ready_s(self) -> float:
+        """The end of the run's start-up."""
+        return start_up_s(self._scenario, self._network(), self._spec)
+
+    def starting(self, ready_s: Callable[[], float]) -> Settled:
+        """Return the run with the times that it gets if its start-up ends then."""
+        return with_traffic(self._scenario, self._network, ready_s, self._spec)
+
+
+def latest_times(rivals: Sequence[Timed]) -> Times:
+    """Return the times after the latest start-up, with a duration that shortens no rival's measurement.
+
+    All rivals write the same times, if any.
     """
-    alone = [Times.of(rival) for rival in rivals]
-    latest = max(alone, key=lambda times: (times.start_s or 0.0, times.warmup_s))
-    if written(rivals[0], "duration_s") is not None:
-        return latest
-    duration_s = max(times.duration_s + max(0.0, latest.begin_s - times.begin_s) for times in alone)
-    return latest._replace(duration_s=float(min(MAX_TIME_S, duration_s)))
+    waiting = [Times.of(x.starting(lambda: max(rival.ready_s for rival in rivals))) for x in rivals]
+    latest = max(waiting, key=lambda times: (times.start_s or 0.0, times.warmup_s, times.trace_delay_s))
+    return latest._replace(duration_s=max(times.duration_s for times in waiting))
 
 
 def omits_times(scenario: Scenario) -> bool:

@@ -1,12 +1,17 @@
 """Chooses how long a trace of links or of movements waits, so that none of its changes falls into the start-up."""
 
+from collections.abc import Callable
 from math import inf
 from typing import NamedTuple
 
 from engine.commands.command import Command
+from engine.commands.note import Note
 from engine.commands.publish import Publish
+from engine.commands.storm import follows_traffic
+from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit
+from engine.networks.network import Network
 from engine.scenario.scenario import Scenario
 
 
@@ -17,13 +22,13 @@ class Changes(NamedTuple):
     last_s: float
 
 
-def changes_of_traces(scenario: Scenario) -> Changes | None:
+def changes_of_traces(scenario: Scenario, network: Callable[[], Network]) -> Changes | None:
     """Return when the traces change the network, or None if they never do."""
     times: list[float] = []
     if isinstance(scenario.topology, Explicit) and (trace := scenario.topology.trace):
         times += trace.first_change_s(), trace.last_change_s()
     if isinstance(scenario.mobility, Trace):
-        times += scenario.mobility.moves_s()
+        times += scenario.mobility.moves_s(network)
     times = [t for t in times if t < inf]
     return Changes(min(times), max(times)) if times else None
 
@@ -36,5 +41,12 @@ def delay_s(scenario: Scenario, changes: Changes | None, start_s: float) -> floa
 
 
 def is_timed_for(changes: Changes, event: Command, waiting_s: float) -> bool:
-    """Return whether this is a publication that would meet another network if the traces waited for that long."""
-    return isinstance(event, Publish) and changes.first_s < event.t < changes.last_s + waiting_s
+    """Return whether a command needs the traces on the clock of the run, so that they must not wait for that long.
+
+    A publication does if it would then meet another network, and a fault or repair if it lies among their changes.
+    """
+    if isinstance(event, Publish):
+        return changes.first_s < event.t < changes.last_s + waiting_s
+    if isinstance(event, Note | Subscribe | Unsubscribe) or follows_traffic(event):
+        return False
+    return changes.first_s < event.t <= changes.last_s

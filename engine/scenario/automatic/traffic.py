@@ -1,11 +1,10 @@
 """Chooses the rate and the start of the traffic, the warm-up and the duration.
 
-The choices depend on the protocol only through the written timers that `start_up.py` waits for.
-Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
+The choices depend on the protocol only through its start-up and its slowness, which `start_up.py` estimates.
+Times are counted in *periods*: the radio's factor for periods in seconds, or an overlay's own longer period.
 """
 
 from collections.abc import Callable
-from itertools import count
 from math import ceil, floor, inf
 from typing import Any, cast
 
@@ -16,18 +15,23 @@ from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
 from engine.commands.storm import Storm, follows_traffic
+from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_EVENTS, MAX_TIME_S
 from engine.documents.written import with_automatic, written
 from engine.networks.network import Network
 from engine.radios.radio import Radio
 from engine.scenario.automatic import traces
-from engine.scenario.automatic.rate import rate_per_s, usual_rate_per_s
+from engine.scenario.automatic.rate import at_most, rate_per_s, usual_rate_per_s
+from engine.scenario.automatic.start_up import Slowness, slowness
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.workload import Workload
 
 PUBLICATIONS, LEASES_PERIODS = 30, 20
-"""The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
+"""The measured span has this many publications of each publisher at the radio's usual rate, and this many periods.
+
+The periods hold two of the longest automatic leases, and written timers add to them what they add to the start-up.
+"""
 FEWEST_PUBLICATIONS = 5
 """A low written rate lengthens the run to this many publications of each publisher."""
 MOST_PUBLICATIONS = MAX_EVENTS // 2
@@ -38,10 +42,16 @@ HEALING_PERIODS = 100
 """In this time the built-in protocols recover from a fault, and their recovery time becomes final."""
 
 
-def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: Callable[[], float]) -> Settled:
+def with_traffic(
+    scenario: Scenario,
+    network: Callable[[], Network],
+    ready_s: Callable[[], float],
+    spec: ProtocolSpec | None,
+) -> Settled:
     """Return the scenario with its automatic times and rate. `ready_s` returns the end of the start-up.
 
-    It and `network` are called only if the result depends on them. Raises ScenarioError.
+    It and `network` are called only if the result depends on them. Without the protocol's declaration `spec`, its own
+    timers are ignored. Raises ScenarioError.
     """
     radio, workload = scenario.radio, scenario.workload
     duration_s, warmup_s = written(scenario, "duration_s"), written(scenario, "warmup_s")
@@ -50,7 +60,7 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: Ca
     has_warmup = start_s is None and (workload is not None or radio.time_scale > 1)
     if start_s is None and (has_warmup or duration_s is None):
         start_s = min(ready_s(), latest_start_s(scenario))
-    changes, delay_s = traces.changes_of_traces(scenario), written(scenario, "trace_delay_s")
+    changes, delay_s = traces.changes_of_traces(scenario, network), written(scenario, "trace_delay_s")
     if delay_s is None:
         # Without traffic, the traces wait only for an automatic warm-up.
         waits = has_warmup and (workload is not None or (warmup_s is None and start_s < (duration_s or inf)))
@@ -61,7 +71,8 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: Ca
             problem = f"missing: the trace lasts {changes.last_s:,.0f} s, which is longer than any run"
             allowed = f"up to {MAX_TIME_S:,.0f} s of it; or raise the speed of a link trace"
             raise ScenarioError("duration_s", "nothing", allowed, problem)
-        duration_s = max(trace_end_s, _duration_s(scenario, max(start_s, warmup_s or 0.0)))
+        begin_s = max(start_s, warmup_s or 0.0)
+        duration_s = max(trace_end_s, _duration_s(scenario, begin_s, slowness(scenario, network, spec)))
     if warmup_s is None:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
@@ -76,19 +87,30 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network], ready_s: Ca
     return cast(Settled, with_automatic(scenario, workload=workload, **times))
 
 
-def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
+def with_live_command(scenario: Settled, event: AnyCommand, network: Network, spec: ProtocolSpec) -> Settled:
     """Return the scenario with a live command appended, such that a new set-up repeats the run so far."""
-    if _including(event, scenario.radio) > scenario.duration_s and (
-        scenario.workload is not None or any(map(follows_traffic, scenario.events))
+    has_plans = scenario.workload is not None or any(map(follows_traffic, scenario.events))
+    if (
+        has_plans
+        and written(scenario, "duration_s") is None
+        and _may_lengthen(scenario, event, network, spec)
     ):
-        # The command would lengthen an automatic duration, but the run has already planned its traffic or faults.
+        # The run has already planned its traffic or faults until its automatic end.
         scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
     if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
         scenario = with_automatic(scenario, warmup_s=0.0)
-    changes = traces.changes_of_traces(scenario) if scenario.trace_delay_s else None
+    changes = traces.changes_of_traces(scenario, lambda: network) if scenario.trace_delay_s else None
     if changes is not None and traces.is_timed_for(changes, event, scenario.trace_delay_s):
         scenario = scenario.model_copy(update={"trace_delay_s": scenario.trace_delay_s})
     return scenario.with_event(event)
+
+
+def _may_lengthen(scenario: Settled, event: Command, network: Network, spec: ProtocolSpec) -> bool:
+    """Return whether a further command may change the automatic duration."""
+    if scenario.compare:  # a rival may need more time for it
+        return _including(event, scenario.radio, Slowness()) > 0
+    slow = slowness(scenario, lambda: network, spec) if _needs_recovery(event) else Slowness()
+    return _including(event, scenario.radio, slow) > scenario.duration_s
 
 
 def latest_start_s(scenario: Scenario) -> float:
@@ -115,11 +137,12 @@ def _subscriber(workload: Workload, network: Network, seed: int) -> int | tuple[
     return (nodes[(nodes.index(network.ids[drawn["subscribers"][0]]) + 1) % len(nodes)],)
 
 
-def _duration_s(scenario: Scenario, begin_s: float) -> float:
+def _duration_s(scenario: Scenario, begin_s: float, slow: Slowness) -> float:
     """Return the end of the measured span that begins at `begin_s`, or a later time that leaves nothing out."""
     radio, workload = scenario.radio, scenario.workload
-    ends_s = [begin_s + _span_s(radio)]
-    ends_s += (_including(event, radio) for event in scenario.events)
+    leases_s = ceil(LEASES_PERIODS * _period_s(radio, slow) + slow.settling_s)
+    ends_s = [begin_s + max(_span_s(radio), leases_s)]
+    ends_s += (_including(event, radio, slow) for event in scenario.events)
     if workload is not None:
         ends_s.append(workload.end_s or 0.0)
         if rate := written(workload, "rate_per_s"):
@@ -140,8 +163,7 @@ def _within_limit(rate: float, workload: Workload, network: Callable[[], Network
     if traced_s <= 0:
         return rate
     most = MOST_PUBLICATIONS / traced_s / max(1, len(workload.chosen_nodes(network(), 0)["publishers"]))
-    rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
-    return rate if rate <= most else next(x for x in rates if x <= most)
+    return at_most(rate, most)
 
 
 def _span_s(radio: Radio) -> int:
@@ -150,13 +172,25 @@ def _span_s(radio: Radio) -> int:
     )
 
 
-def _including(event: Command, radio: Radio) -> int:
+def _period_s(radio: Radio, slow: Slowness) -> float:
+    return max(radio.protocol_hints.period_factor, slow.own_period_s)
+
+
+def _lasts_s(event: Command) -> float:
+    return (event.duration_s or 0.0) if isinstance(event, LossBurst | Storm) else 0.0
+
+
+def _needs_recovery(event: Command) -> bool:
+    return bool(event.disturbs or _lasts_s(event)) and not isinstance(event, Request)
+
+
+def _including(event: Command, radio: Radio, slow: Slowness) -> int:
     """Return the duration that includes a command's effect: the recovery from a fault, or a publication's delivery."""
     if follows_traffic(event) or isinstance(event, Note):
         return 0
-    lasts_s = (event.duration_s or 0.0) if isinstance(event, LossBurst | Storm) else 0.0
-    if not (event.disturbs or lasts_s) or isinstance(event, Request):
+    if not _needs_recovery(event):
         return ceil(event.t + _span_s(radio) / 3)
-    if event.t + lasts_s == 0:  # it is part of the initial state
+    if (end_s := event.t + _lasts_s(event)) == 0:  # it is part of the initial state
         return 0
-    return ceil(event.t + lasts_s + HEALING_PERIODS * radio.protocol_hints.period_factor)
+    # A timeout passes until the fault is noticed, and another until the recovery time is final.
+    return ceil(end_s + HEALING_PERIODS * _period_s(radio, slow) + slow.settling_s + 2 * slow.noticing_s)

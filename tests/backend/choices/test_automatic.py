@@ -6,6 +6,7 @@ from backend.choices.proposal import propose
 from backend.choices.remedies import changed
 from backend.choices.unavailable import unavailable
 from backend.settings import Settings
+from engine.registry import protocol
 from engine.run.run import Run
 from engine.run.setup.settled import settled
 from engine.scenario.automatic.traffic import with_live_command
@@ -98,9 +99,11 @@ def test_the_choices_in_the_panel_give_the_digest_of_a_file_with_the_same_input(
 
 
 def test_a_duration_that_a_live_command_wrote_has_a_working_remedy_on_a_slow_radio():
-    running, _ = settled(load_scenario(LINE))
+    running, network = settled(load_scenario(LINE))
     command = load_event({"t": running.duration_s - 1, "do": "fail-node", "node": "1"})
-    restart = as_document(with_live_command(running, command)) | {"radio": LORA}
+    restart = as_document(with_live_command(running, command, network, protocol(running.protocol.name))) | {
+        "radio": LORA
+    }
     assert restart["duration_s"] == running.duration_s
     way_out = propose(restart, "radio", SETTINGS).way_out
     assert way_out.change["duration_s"] is None

@@ -85,6 +85,20 @@ def test_a_restored_branch_with_a_late_command_keeps_its_duration():
     assert Run(restored.others[0].scenario).scenario.duration_s == END_S
 
 
+def test_a_restored_branch_keeps_the_delay_of_its_trace():
+    nodes = [{"id": "0", "x": 0, "y": 0}, {"id": "1", "x": 10, "y": 0}]
+    topology = {"kind": "explicit", "nodes": nodes, "range_m": 30}
+    mobility = {"kind": "trace", "paths": {"1": [[0, 10, 0], [5, 10, 0], [35, 50, 0]]}}
+    run = Run(load_scenario(PAIR | {"topology": topology, "mobility": mobility}))
+    first = run.scenario
+    run.advance(START_S + 10)
+    run.command(PUBLISH)
+    branches, restored = Branches(Branch(run.scenario, run.now, 0)), Branches(Branch(first, 0, 0))
+    branches.switch(Branch(first, 0, 0))
+    stored_branches.restore(restored, stored_branches.store(branches))
+    assert Run(restored.others[0].scenario).scenario.trace_delay_s == START_S
+
+
 def test_sizes_that_a_command_writes_are_stored_with_the_session_and_with_its_branch(own_server):
     server = own_server()
     session = session_at(server, 1, workload=None, protocol={"name": "sf"}, duration_s=500)

@@ -10,6 +10,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic.shared_times import Times
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import as_document, load_scenario
 from tests.engine.scenario.automatic.test_automatic_values import (
@@ -222,3 +223,90 @@ def test_a_trace_of_days_is_covered_with_a_lower_rate_and_a_longer_one_is_refuse
         timed(lasting(30))
     assert refusal.value.path == "duration_s"
     assert timed(lasting(30) | {"duration_s": 1000}).workload.rate_per_s == 0.1
+
+
+@pytest.mark.parametrize(("t", "delay_s"), [(0, 40), (20, 0), (30, 40)])
+def test_a_fault_among_the_changes_of_a_trace_keeps_it_on_the_clock_of_the_run(t, delay_s):
+    given = document(workload=A_TO_B, events=[{"t": t, "do": "fail-node", "node": "a"}]) | OUTAGES["moves"]
+    assert timed(given).trace_delay_s == delay_s
+
+
+def test_a_live_fault_during_the_delay_of_a_trace_replays():
+    run = started(document(workload=A_TO_B) | OUTAGES["moves"])
+    run.advance(20)
+    run.command({"do": "fail-node", "node": "a"})
+    assert timed(as_document(run.scenario)).trace_delay_s == 40
+
+
+@pytest.mark.parametrize(("x", "delay_s"), [(10, 0), (20, 40)])
+def test_the_way_to_a_first_waypoint_is_a_move_only_if_the_node_is_elsewhere(x, delay_s):
+    mobility = {"kind": "trace", "paths": {"b": [[100, x, 0], [110, 50, 0]]}}
+    assert timed(document(PLACED, workload=A_TO_B, mobility=mobility)).trace_delay_s == delay_s
+
+
+def test_a_tiny_lease_with_a_long_lease_per_position_is_refused():
+    with pytest.raises(ScenarioError) as refusal:
+        started(document(GRID, "psvr", {"lease_s": 1e-320, "lease_per_position_s": 1e6}, workload=TRAFFIC))
+    assert refusal.value.path.startswith("protocol.params.lease")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("params", [{"hello_s": 60}, {"hello_timeout_s": 200}, {"lease_s": 60}], ids=str)
+def test_the_run_lasts_until_it_has_healed_whatever_timers_are_written(params):
+    fault = {"t": 600, "do": "fail-node", "node": "5"}
+    given = document({"kind": "grid", "n": 16}, "psvr", params, workload=TRAFFIC, events=[fault])
+    run = Run(load_scenario(given))
+    run.advance(run.scenario.duration_s)
+    assert results(run)["healed_s"] > 0
+    assert run_report(run)["warnings"] == []
+
+
+@pytest.mark.parametrize("workload", [TRAFFIC, TRAFFIC | {"start_s": 50}], ids=["automatic", "written"])
+def test_the_measured_span_holds_two_written_leases_also_of_a_rival(workload):
+    slow = document(GRID, "psvr", {"lease_s": 600}, workload=workload)
+    alone = timed(slow)
+    assert alone.duration_s - alone.workload.start_s >= 2 * 600
+    compared = timed(document(GRID, workload=workload, compare=[{"protocol": slow["protocol"]}]))
+    assert compared.duration_s == alone.duration_s
+
+
+def test_an_overlay_with_longer_periods_gets_more_time_to_recover():
+    fault = {"t": 100_000, "do": "fail-node", "node": "1"}
+    radio = {"kind": "lora", "preset": "short-fast"}
+    plain, overlay = (
+        timed(document(GRID, name, radio=radio, workload=TRAFFIC, events=[fault])) for name in ("psvr", "rb")
+    )
+    assert overlay.duration_s - fault["t"] >= overlay.workload.start_s > plain.duration_s - fault["t"]
+
+
+SLOW_PSVR = {"protocol": {"name": "psvr", "params": {"lease_s": 60}}}
+PSVR_LINE = document({"kind": "line", "n": 4}, "psvr", workload={"publishers": 1, "subscribers": 2})
+
+
+@pytest.mark.parametrize("fields", [SLOW_PSVR, {"compare": [SLOW_PSVR]}], ids=["own", "rival"])
+@pytest.mark.parametrize("t", [100, 390])
+def test_a_live_fault_replays_with_long_timers(fields, t):
+    run = started(PSVR_LINE | fields)
+    run.advance(t)
+    run.command({"do": "fail-node", "node": "1"})
+    assert Times.of(timed(as_document(run.scenario))) == Times.of(run.scenario)
+
+
+def test_a_later_start_of_a_rival_adds_no_time_after_a_late_command():
+    given = PSVR_LINE | {"events": [{"t": 1000, "do": "publish", "node": "1", "channel": "c1"}]}
+    assert timed(given | {"compare": [SLOW_PSVR]}).duration_s == timed(given).duration_s == 1100
+
+
+def test_a_publication_before_the_latest_warm_up_is_measured_in_all_compared_runs():
+    given = document(protocol="psvr", radio=ASLEEP)
+    rival = {"protocol": {"name": "psvr", "params": {"lease_s": 2000}}}
+    publish = {"t": timed(given).warmup_s + 1, "do": "publish", "node": "1", "channel": "c1"}
+    assert timed(given | {"compare": [rival]}).warmup_s > publish["t"]
+    assert timed(given | {"compare": [rival], "events": [publish]}).warmup_s == 0
+
+
+def test_a_short_duration_warns_of_the_start_up_of_a_rival():
+    given = PSVR_LINE | {"duration_s": 100}
+    assert started(given).warnings() == []
+    (warning,) = started(given | {"compare": [SLOW_PSVR]}).warnings()
+    assert "start-up of a compared run" in str(warning)
