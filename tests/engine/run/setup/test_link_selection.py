@@ -3,7 +3,6 @@
 import json
 import re
 from argparse import Namespace
-from functools import partial
 
 import pytest
 
@@ -13,7 +12,7 @@ from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import share_link
-from engine.scenario.earlier.stored_runs import correction_note, document_of_row
+from engine.scenario.earlier.stored_runs import as_simulated_by, correction_note, document_of_row
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps.checks import load_checked
 from spark_batch.commands import sweep as sweep_command
@@ -27,6 +26,7 @@ WEAK_NETWORK = {
     "topology": {"kind": "geometric", "n": 36, "mean_degree": 6, "side_m": 100, "weak_links": 0.45},
     "radio": {"kind": "measured"},
     "protocol": {"name": "psvr"},
+    "protocol_defaults": "declared",
     "workload": {"publishers": 4, "subscribers": 8, "subscribe_s": 40, "rate_per_s": 0.1}
     | {"start_s": 80, "end_s": 140},
     "duration_s": 170,
@@ -147,7 +147,10 @@ def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_di
     """Ringcast 2.3.0 computed the first and the last digest."""
     radio, mobility = {"kind": "log-distance", "mac": "simple"}, WALK | {"nodes": 3}
     values = {"quality_in": 0.95, "quality_out": 0.2, "parent": "sticky", "hello_timeout_s": 9.6}
-    earlier = partial(generated, radio, protocol_defaults="declared")
+
+    def earlier(**more):
+        return Run(load_scenario(as_simulated_by("2.3.0", as_document(generated(radio, **more).scenario))))
+
     by_hand, default, off, static = runs = [
         earlier(mobility=mobility, protocol={"name": "shen", "params": values}),
         earlier(mobility=mobility),
@@ -157,8 +160,8 @@ def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_di
     for run in runs:
         run.advance(9)
     assert by_hand.digest == "13fda4d972443901" != default.digest == off.digest
-    assert ", ".join(f"{name} = {x}" for name, x in values.items()) in default.selection_note
-    assert off.selection_note == by_hand.selection_note == ""
+    assert default.selection_note == off.selection_note == by_hand.selection_note == ""
+    assert generated(radio, mobility=mobility, protocol_defaults="declared").selected == values
     assert static.digest == "4cab87fc2563a168"
 
 

@@ -3,6 +3,7 @@
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.layers.repetition import REPEAT
 from engine.registry import BUILT_IN
 from engine.run.simulation.energy import radio_use
 from engine.scenario.automatic.control_load import control_loads
@@ -24,7 +25,9 @@ PERIODIC = [name for name, spec in BUILT_IN.items() if any(layer.every for layer
     ],
 )  # AODV is silent without traffic
 def test_the_estimate_is_within_a_factor_of_two_of_the_simulated_load(name):
-    run = started(document(GRID, name, radio={"kind": "lora", "preset": "short-fast", "shadowing_db": 0}))
+    # The estimate leaves out the savings of `repeat`, because the start-up has none.
+    params = {"repeat": 0} if REPEAT in BUILT_IN[name].all_params() else {}
+    run = started(document(GRID, name, params, radio=SHORT_FAST | {"shadowing_db": 0}))
     run.advance(run.scenario.warmup_s)
     before = radio_use(run.simulation).air_time_s
     run.advance(run.scenario.duration_s)
