@@ -27,6 +27,7 @@ def after_each_failure(network: str, protocol: str) -> Iterator[tuple[Run, Start
         "topology": {"kind": "builtin", "name": network},
         "radio": {"kind": "ideal", "delay_s": 0.12},
         "protocol": {"name": protocol},
+        "protocol_defaults": "declared",  # with shorter leases, Hash misses no delivery
         "duration_s": 100,
     }
     ids = Run(load_scenario(document)).network.ids

@@ -140,7 +140,7 @@ def test_a_copy_that_crosses_the_link_is_called_misdirected_and_ends_the_route()
     events += [{"t": 40.46, "do": "fail-link", "link": ["G", "J"]}, publish("B", 48.2)]
     radio = {"kind": "ideal", "delay_s": 0.12}
     document = scenario({"kind": "builtin", "name": "mesh-17"}, events, radio=radio, seed=7)
-    run = play(document | {"protocol": {"name": "psvr", "params": {"root": "G"}}})
+    run = play(document | {"protocol": {"name": "psvr", "params": {"root": "G", "lease_s": 10}}})
     answer = why(again(run), run.publications[-1], run.now, subscriber=run.network.ids.index("J"))
     why_study.check(run, answer)
     plain = as_json_data(answer)
