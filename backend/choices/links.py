@@ -3,10 +3,11 @@
 from engine.core.declare import Role
 from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.layers.neighbourhood import Hood
+from engine.networks.cuts import must_cut
 from engine.networks.network import Network
 from engine.radios.lora import LoRa
 from engine.run.setup.setup import Setup
-from engine.run.warnings.link_limit import likely_parts, must_cut
+from engine.run.warnings.link_limit import likely_parts
 from engine.run.warnings.radio_fit import counted_partitions, is_clique
 from engine.run.warnings.weak_links import longer_wait, usable, waiting_s
 from engine.scenario.link_survey import radio_partitions

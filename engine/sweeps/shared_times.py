@@ -180,19 +180,23 @@ class SharedTimes:
 
     def _ranked(self, digits: Digits) -> list[Rival]:
         """Return rivals of different paces, beginning with the one that starts latest on the first seed."""
-        untried, timed = dict(self._paces(digits)), list[tuple[tuple[float, float], Rival]]()
+        untried, found = dict(self._paces(digits)), list[tuple[tuple[float, float], Rival]]()
         tried: set[str] = set()
         while untried:
             tried.update(untried)
             for rival, run in self._alone(digits, list(untried.values()), 0):
-                timed.append(((Times.of(run.alone).begin_s, run.alone.duration_s), rival))
-            timed.sort(key=lambda x: x[0], reverse=True)
-            if self._is_small or not timed:
+                found.append(((Times.of(run.alone).begin_s, run.alone.duration_s), rival))
+            found.sort(key=lambda x: x[0], reverse=True)
+            if self._is_small or not found:
                 break
             # A value may be slow only with another, such as an overlay on LoRa. So vary the slowest rival until it stays.
-            near = ({**timed[0][1], k: j} for k, indices in self._values.items() for j in indices)
+            near = ({**found[0][1], k: j} for k, indices in self._values.items() for j in indices)
             untried = {x: rival for rival in near if (x := self._pace(digits, rival)) and x not in tried}
-        return [rival for _, rival in timed]
+        # A rival with a long timeout starts early, but needs the most time after a fault.
+        if found and (longest := max(found, key=lambda x: x[0][1])) is not found[0]:
+            found.remove(longest)
+            found.insert(1, longest)
+        return [rival for _, rival in found]
 
 
 def _has_only_numbers(column: Column) -> bool:

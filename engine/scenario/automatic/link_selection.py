@@ -30,6 +30,7 @@ from engine.core.portable_math import log
 from engine.core.promises import Promise
 from engine.layers import fallback_flood
 from engine.layers.neighbourhood import STEP
+from engine.networks.cuts import must_cut
 from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.propagation import CELL_M
@@ -137,13 +138,16 @@ def neighbour_limit(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) 
     """Return a limit on a node's links if a frame for each of them would not fit into the transmit queue, or {}.
 
     A node of a tree writes to all its children at once, so it would lose the same frames in every period.
+    No limit is chosen that would partition the network, as at the centre of a star.
     """
     radio, name = scenario.radio, spec.name_of(Role.MOST_NEIGHBOURS)
     if not (name and "tree" in spec.overlays and isinstance(radio, SharedMedium)):
         return {}
     most = radio.queue - SPARE_FRAMES
-    is_crowded = FEWEST_NEIGHBOURS <= most < max(map(len, survey.network.adjacency))
-    return {name: most} if is_crowded and most < max(map(len, survey.accepted(0.0).adjacency)) else {}
+    if not FEWEST_NEIGHBOURS <= most < max(map(len, survey.network.adjacency)):
+        return {}
+    usable = survey.accepted(0.0).adjacency
+    return {name: most} if most < max(map(len, usable)) and not must_cut(usable, most) else {}
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:

@@ -107,7 +107,8 @@ def with_live_command(scenario: Settled, event: AnyCommand, network: Network, sp
 
 def _may_lengthen(scenario: Settled, event: Command, network: Network, spec: ProtocolSpec) -> bool:
     """Return whether a further command may change the automatic duration."""
-    if scenario.compare:  # a rival may need more time for it
+    # A rival may need more time for it. With far messages, `network` lacks the clients' links, which the times count.
+    if scenario.compare or (spec.has_far_messages and network.home is not None):
         return _including(event, scenario.radio, Slowness()) > 0
     slow = slowness(scenario, lambda: network, spec) if _needs_recovery(event) else Slowness()
     return _including(event, scenario.radio, slow) > scenario.duration_s

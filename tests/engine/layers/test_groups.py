@@ -11,10 +11,10 @@ import pytest
 from engine.check.guard import Guard
 from engine.core.warning_kinds import texts
 from engine.layers.neighbourhood import NEIGHBOURHOOD
+from engine.networks.cuts import must_cut
 from engine.registry import BUILT_IN
 from engine.run.memory import values_in_use
 from engine.run.run import Run
-from engine.run.warnings.link_limit import must_cut
 from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, play, publish, reached, subscribe
 

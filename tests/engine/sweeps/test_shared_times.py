@@ -194,3 +194,13 @@ def test_the_checks_of_a_sweep_see_the_shared_times():
     sweep = sweep_of(PSVR, (LEASE, [2, 120]))
     first = checks.Times(sweep, 100).of(0, load_scenario(sweep.as_written(0)))
     assert first.workload.start_s == times_of(sweep.as_written(1))[0]
+
+
+def test_the_rival_with_the_longest_recovery_counts_although_four_others_start_later():
+    params = [*({"lease_s": x} for x in (15, 20, 25, 30)), {"hello_timeout_s": 200}]
+    base = PSVR | {
+        "topology": {"kind": "line", "n": 4},
+        "events": [{"t": 500, "do": "fail-node", "node": "1"}],
+    }
+    sweep = sweep_of(base, ("protocol", [{"name": "psvr", "params": x} for x in params]))
+    assert min(times_of(sweep.document(k))[2] for k in range(5)) > 500 + 200

@@ -116,3 +116,15 @@ def test_a_node_with_more_children_than_its_queue_has_room_for_does_not_break_th
 
 def test_the_protocols_cover_every_family():
     assert {BUILT_IN[name].profile.family for name in PROTOCOLS} == set(Family) - {Family.OTHERS}
+
+
+@pytest.mark.parametrize(
+    "network",
+    [
+        {"topology": {"kind": "star", "n": 17}},
+        {"topology": {"kind": "line", "n": 2}, "clients": {"count": 30}},
+    ],
+)
+def test_no_limit_on_links_is_chosen_that_would_partition_the_network(network):
+    given = document(protocol="shen", radio=RADIOS["unit-disk/low-power-listening"]) | network
+    assert started(given).params["max_neighbours"] == 256

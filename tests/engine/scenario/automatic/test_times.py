@@ -310,3 +310,10 @@ def test_a_short_duration_warns_of_the_start_up_of_a_rival():
     assert started(given).warnings() == []
     (warning,) = started(given | {"compare": [SLOW_PSVR]}).warnings()
     assert "start-up of a compared run" in str(warning)
+
+
+def test_a_live_fault_replays_in_an_overlay_with_clients():
+    run = started(document(protocol="rb", clients={"count": 30}, radio={"kind": "unit-disk"}, workload={}))
+    run.advance(100)
+    run.command({"do": "fail-node", "node": "1"})
+    assert Times.of(timed(as_document(run.scenario))) == Times.of(run.scenario)
