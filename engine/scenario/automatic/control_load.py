@@ -89,6 +89,11 @@ def period_factor(radio: Radio, network: Network) -> float:
     return _first(PERIOD_FACTORS, needed, radio.protocol_hints.period_factor)
 
 
+def collision_share(radio: Radio, network: Network) -> float:
+    """Return roughly the share of hellos that collide, which is the share of the air time that periodic messages need."""
+    return min(1.0, _air_time_s(BUSIEST, radio, network) / period_factor(radio, network))
+
+
 def own_factor(spec: ProtocolSpec, radio: Radio, network: Network) -> float:
     """Return the factor for this protocol's periods. An overlay needs longer periods the larger the network is."""
     common = period_factor(radio, network)

@@ -36,6 +36,7 @@ from engine.radios.measured import Measured
 from engine.radios.propagation import CELL_M
 from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
+from engine.scenario.automatic.control_load import collision_share
 from engine.scenario.link_survey import LUCK, LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -123,8 +124,14 @@ def timeout_on_all_links(
     A node ignores a neighbour that has timed out. The longer timeouts of a shared medium suffice, unless the protocol
     assumes a static tree of brokers, and never repairs its routes. Mobile clients must soon notice a lost broker.
     """
-    if scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
+    if scenario.link_selection == "off" or spec.has_far_messages:
         return {}
+    if _builds_routes(spec):
+        # Links without losses of their own get no thresholds, but in a large or dense network many hellos collide.
+        radio, network = scenario.radio, survey.network
+        if not radio.shares_medium or scenario.may_have_weak_links or not links_last(scenario, network):
+            return {}
+        return _timeout(spec, values, [[1.0 - collision_share(radio, network)] * len(network.links)], 1)
     if scenario.radio.shares_medium:
         never_repairs = spec.promises is not None and Promise.LINK_FAILS in spec.promises.weaknesses
         is_still = never_repairs and not _travelling(scenario, survey.network)

@@ -1,7 +1,7 @@
 """Chooses how long a trace of links or of movements waits, so that none of its changes falls into the start-up."""
 
 from collections.abc import Callable
-from math import inf
+from math import floor, inf
 from typing import NamedTuple
 
 from engine.commands.command import Command
@@ -9,6 +9,8 @@ from engine.commands.note import Note
 from engine.commands.publish import Publish
 from engine.commands.storm import follows_traffic
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.documents.limits import MAX_TIME_S
+from engine.documents.written import written
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
@@ -34,10 +36,17 @@ def changes_of_traces(scenario: Scenario, network: Callable[[], Network]) -> Cha
 
 
 def delay_s(scenario: Scenario, changes: Changes | None, start_s: float) -> float:
-    """Return the automatic start of the traffic if the traces must wait for it, and otherwise 0."""
+    """Return the automatic start of the traffic if the traces must wait for it, or less if the run is too short."""
     if changes is None or changes.first_s >= start_s:
         return 0.0
-    return 0.0 if any(is_timed_for(changes, event, start_s) for event in scenario.events) else start_s
+    if any(is_timed_for(changes, event, start_s) for event in scenario.events):
+        return 0.0
+    # The delay must not push a change beyond a written end. Half of the time after the last change stays after it.
+    ends_s = written(scenario, "duration_s"), scenario.workload and scenario.workload.end_s
+    end_s = min((t for t in ends_s if t is not None), default=MAX_TIME_S)
+    if changes.last_s + start_s < end_s or end_s == MAX_TIME_S:
+        return start_s
+    return float(max(0, floor((end_s - changes.last_s) / 2)))
 
 
 def is_timed_for(changes: Changes, event: Command, waiting_s: float) -> bool:

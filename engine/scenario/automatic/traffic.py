@@ -65,14 +65,15 @@ def with_traffic(
         # Without traffic, the traces wait only for an automatic warm-up.
         waits = has_warmup and (workload is not None or (warmup_s is None and start_s < (duration_s or inf)))
         delay_s = traces.delay_s(scenario, changes, start_s) if waits else 0.0
-    trace_end_s = _trace_end_s(changes, delay_s, radio)
+    slow = slowness(scenario, network, spec) if changes or duration_s is None else Slowness()
+    trace_end_s = _trace_end_s(changes, delay_s, radio, slow)
     if duration_s is None:
         if changes is not None and changes.last_s > MAX_TIME_S:
             problem = f"missing: the trace lasts {changes.last_s:,.0f} s, which is longer than any run"
             allowed = f"up to {MAX_TIME_S:,.0f} s of it; or raise the speed of a link trace"
             raise ScenarioError("duration_s", "nothing", allowed, problem)
         begin_s = max(start_s, warmup_s or 0.0)
-        duration_s = max(trace_end_s, _duration_s(scenario, begin_s, slowness(scenario, network, spec)))
+        duration_s = max(trace_end_s, _duration_s(scenario, begin_s, slow))
     if warmup_s is None:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
@@ -151,11 +152,12 @@ def _duration_s(scenario: Scenario, begin_s: float, slow: Slowness) -> float:
     return float(min(MAX_TIME_S, max(ends_s)))
 
 
-def _trace_end_s(changes: traces.Changes | None, delay_s: float, radio: Radio) -> float:
-    """Return the duration that includes a whole span of the traces, and the deliveries after their last change."""
+def _trace_end_s(changes: traces.Changes | None, delay_s: float, radio: Radio, slow: Slowness) -> float:
+    """Return the duration that includes a whole span of the traces, and the recovery from their last change."""
     if changes is None:
         return 0.0
-    end_s = delay_s + max(changes.first_s + _span_s(radio), changes.last_s + _span_s(radio) / 3)
+    after_s = max(_span_s(radio) / 3, _recovery_s(radio, slow))
+    end_s = delay_s + max(changes.first_s + _span_s(radio), changes.last_s + after_s)
     return float(ceil(min(MAX_TIME_S, end_s)))
 
 
@@ -193,5 +195,9 @@ def _including(event: Command, radio: Radio, slow: Slowness) -> int:
         return ceil(event.t + _span_s(radio) / 3)
     if (end_s := event.t + _lasts_s(event)) == 0:  # it is part of the initial state
         return 0
+    return ceil(end_s + _recovery_s(radio, slow))
+
+
+def _recovery_s(radio: Radio, slow: Slowness) -> float:
     # A timeout passes until the fault is noticed, and another until the recovery time is final.
-    return ceil(end_s + HEALING_PERIODS * _period_s(radio, slow) + slow.settling_s + 2 * slow.noticing_s)
+    return HEALING_PERIODS * _period_s(radio, slow) + slow.settling_s + 2 * slow.noticing_s

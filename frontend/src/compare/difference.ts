@@ -19,7 +19,7 @@ export interface Observed {
   stuck?: boolean
   /** The factor by which its radio stretches all times; missing: 1. */
   timeScale?: number
-  /** The automatic start of its traffic, if any. Runs with different starts have different publications. */
+  /** The start of its traffic, if any. Runs with different starts have different publications. */
   start_s?: unknown
 }
 

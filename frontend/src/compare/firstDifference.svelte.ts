@@ -68,7 +68,7 @@ export function watchDifference(): () => Comparing | null {
         measuring: one.headline?.topic === 'measuring',
         stuck: isStuck(one),
         timeScale: one.timeScale,
-        start_s: one.automatic['workload.start_s'],
+        start_s: run.scenario?.compare?.[k - 1]?.start_s ?? run.effective?.workload?.start_s,
       })),
     }))
   })

@@ -128,3 +128,8 @@ def test_the_protocols_cover_every_family():
 def test_no_limit_on_links_is_chosen_that_would_partition_the_network(network):
     given = document(protocol="shen", radio=RADIOS["unit-disk/low-power-listening"]) | network
     assert started(given).params["max_neighbours"] == 256
+
+
+def test_collisions_do_not_keep_breaking_the_ring_in_a_dense_network():
+    dense = scenario("unit-disk/simple", 40, "psvr")
+    assert delivery_ratio(dense | {"topology": {"kind": "geometric", "n": 40, "mean_degree": 20}}) > 0.97

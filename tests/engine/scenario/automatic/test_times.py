@@ -317,3 +317,24 @@ def test_a_live_fault_replays_in_an_overlay_with_clients():
     run.advance(100)
     run.command({"do": "fail-node", "node": "1"})
     assert Times.of(timed(as_document(run.scenario))) == Times.of(run.scenario)
+
+
+def link_outage(begin_s, end_s):
+    return {"topology": PAIR | {"trace": {"ratios": [[[begin_s, 0, 0], [end_s, 1, 1]]]}}}
+
+
+@pytest.mark.parametrize("fields", [{"radio": ASLEEP}, {"protocol": SLOW_PSVR["protocol"]}])
+def test_the_last_change_of_a_trace_gets_the_time_of_a_repair(fields):
+    given = document(PAIR, "psvr", workload=A_TO_B | {"rate_per_s": 0.01}) | fields
+    outage = [
+        {"t": t, "do": do, "link": ["a", "b"]} for t, do in ((3000, "fail-link"), (4000, "restore-link"))
+    ]
+    assert timed(given | link_outage(3000, 4000)).duration_s == timed(given | {"events": outage}).duration_s
+
+
+@pytest.mark.parametrize(
+    ("last_s", "duration_s", "delay_s"), [(20, 30, 5), (90, 100, 5), (90, 60, 0), (90, 200, 40)]
+)
+def test_the_delay_pushes_no_change_of_a_trace_beyond_a_written_end(last_s, duration_s, delay_s):
+    given = document(workload={}, duration_s=duration_s) | link_outage(10, last_s)
+    assert timed(given).trace_delay_s == delay_s
