@@ -35,7 +35,8 @@ def test_no_handler_accesses_another_nodes_state_during_a_run(protocol: str) -> 
     params = {p.name: 64 for p in protocols()[protocol].all_params() if p.name == "store"}
     events = [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests]
     document = document_of(protocol, {"kind": "zones", "Z": 3, "clients": 3}, events, 13, params=params)
-    run = Run(load_scenario(document))
+    # With their declared periods, the trees spread the subscription in time for the publication.
+    run = Run(load_scenario(document | {"protocol_defaults": "declared"}))
     Guard(run.simulation.interpreted().sim).watch_state()
     run.advance(13.0)
     assert not requests or run.publications[0].messages > 0

@@ -160,9 +160,15 @@ def test_a_node_counts_as_restless_only_while_its_links_change_frequently() -> N
 @pytest.mark.slow
 def test_psvr2_delivers_more_than_shen_with_less_control_overhead_on_mobile_nodes() -> None:
     document = scenario(
-        {"kind": "geometric", "n": 16, "mean_degree": 6, "side_m": 100},
+        {"kind": "geometric", "n": 16, "mean_degree": 6, "side_m": 100, "allow_disconnected": True},
         [],
-        mobility={"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100},
+        mobility={
+            "kind": "waypoint",
+            "speed_m_per_s": 2,
+            "width_m": 100,
+            "height_m": 100,
+            "steady_start": False,
+        },
         workload={"publishers": 4, "subscribers": 6, "end_s": 79},
         duration_s=80,
     )

@@ -165,7 +165,9 @@ def test_a_relapse_ends_at_the_next_fault_which_then_overlaps_it():
     ],
 )
 def test_a_harmless_command_keeps_the_healing_time(command, expected):
-    assert healing(document_of("psvr", GRID, [subscribe("15"), fail("6", 60), command], 180)) == expected
+    """With this lease, the recovery lasts until 108.7 s, so the commands come during it or after it."""
+    events = [subscribe("15"), fail("6", 60), command]
+    assert healing(document_of("psvr", GRID, events, 180, params={"lease_s": 10})) == expected
 
 
 @pytest.mark.parametrize(

@@ -89,7 +89,8 @@ def test_the_protocol_that_loses_most_in_an_outage_has_the_most_misses(protocol,
         "start_s": 50,
     }
     events = [at(60, "fail-link", link=LINK), at(80, "restore-link", link=LINK)]
-    row = results(play(document_of(protocol, RING, events, 120, workload=load)), ["missed_while_healing"])
+    document = document_of(protocol, RING, events, 120, workload=load, protocol_defaults="declared")
+    row = results(play(document), ["missed_while_healing"])
     assert row["missed_while_healing"] == row["missed"] == missed
 
 
