@@ -131,7 +131,9 @@ def test_sending_and_receiving_times_on_a_shared_medium_match_the_trace(protocol
     events = [subscribe("2", t=1), *(publish(str(v), 6) for v in range(9))]
     topology = {"kind": "geometric", "n": 12, "side_m": 150, "range_m": 70}
     radio = {**radio, "acks": False, "payload_bytes": 200}
-    run = play(document_of(protocol, topology, events, 8, radio=radio, link_selection="off"), trace="all")
+    document = document_of(protocol, topology, events, 8, radio=radio, link_selection="off")
+    # The declared periods are short enough for frames to overlap.
+    run = play(document | {"protocol_defaults": "declared"}, trace="all")
     sent = [[] for _ in range(12)]
     for _, t, _, until, v, *_ in (record for record in run.drain() if record[0] == AIRBORNE):
         sent[v].append((t, until))
