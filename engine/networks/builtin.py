@@ -3,6 +3,7 @@
 import json
 from dataclasses import dataclass
 from functools import cache
+from math import ceil
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -17,6 +18,8 @@ from engine.networks.network import Network, linked_within
 from engine.networks.source import Source
 
 DATA = Path(__file__).parent / "data"
+RANGE_STEP = 1.25
+"""The range of a part of a testbed grows by this factor until the part is connected."""
 MESHNET_LAB = ("mwarning/meshnet-lab", "MIT, © 2020 Moritz Warning")
 MERCATOR = (
     "openwsn-berkeley/mercator, positions of the FIT IoT-LAB testbed",
@@ -109,10 +112,18 @@ class Builtin(Source):
         return entry is not None and entry.range_m is None and _linked(self.name).quality is not None
 
     @property
-    def automatic_range_m(self) -> float | None:
-        """The range of a network that has only positions, unless `range_m` is written."""
+    def whole_range_m(self) -> float | None:
+        """The range that connects all nodes of a network that has only positions."""
         entry = _ENTRIES.get(self.name)
-        return entry.range_m if entry and self.range_m is None else None
+        return entry.range_m if entry else None
+
+    def automatic_range_m(self, seed: int) -> float | None:
+        """Return a round range that connects the nodes in use, unless `range_m` is written. Raises ScenarioError."""
+        if self.range_m is not None or (range_m := self.whole_range_m) is None:
+            return None
+        while self.n and len(_ranged(self.name, range_m, self.n, seed).components()) > 1:
+            range_m = float(ceil(RANGE_STEP * range_m))
+        return range_m
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the network. If `n` is given, the seed determines which nodes are used.
@@ -137,7 +148,7 @@ class Builtin(Source):
                 allowed = f"no number: {self.name} comes whole, with its own links"
                 raise ScenarioError("topology.n", self.n, allowed, "number not used")
             return _linked(self.name)
-        return _ranged(self.name, self.range_m or entry.range_m, self.n, seed)
+        return _ranged(self.name, self.range_m or self.automatic_range_m(seed) or entry.range_m, self.n, seed)
 
 
 @cache

@@ -25,9 +25,11 @@ from math import ceil, floor
 from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
+from engine.core.errors import ScenarioError
 from engine.core.ordered_sum import ordered_sum
 from engine.core.portable_math import log
 from engine.core.promises import Promise
+from engine.documents.written import written
 from engine.layers import fallback_flood
 from engine.layers.neighbourhood import STEP
 from engine.networks.cuts import must_cut
@@ -145,7 +147,7 @@ def neighbour_limit(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) 
     """Return a limit on a node's links if a frame for each of them would not fit into the transmit queue, or {}.
 
     A node of a tree writes to all its children at once, so it would lose the same frames in every period.
-    No limit is chosen that would partition the network, as at the centre of a star.
+    Raises: ScenarioError if a node needs more links than that, as the centre of a star, and the queue is not written.
     """
     radio, name = scenario.radio, spec.name_of(Role.MOST_NEIGHBOURS)
     if not (name and "tree" in spec.overlays and isinstance(radio, SharedMedium)):
@@ -154,7 +156,16 @@ def neighbour_limit(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) 
     if not FEWEST_NEIGHBOURS <= most < max(map(len, survey.network.adjacency)):
         return {}
     usable = survey.accepted(0.0).adjacency
-    return {name: most} if most < max(map(len, usable)) and not must_cut(usable, most) else {}
+    degree = max(map(len, usable))
+    if not must_cut(usable, most):
+        return {name: most} if most < degree else {}
+    # On a ring, a node also broadcasts its positions.
+    is_chosen = written(radio, "queue") is None and name not in scenario.protocol.params
+    if is_chosen and must_cut(usable, radio.queue - ("ring" in spec.overlays)):
+        problem = f"missing: a node sends to up to {degree} neighbours at once, but its queue holds {radio.queue} frames"
+        allowed = f"{degree + SPARE_FRAMES} or more; or {radio.queue}, to simulate the losses"
+        raise ScenarioError("radio.queue", "nothing", allowed, problem)
+    return {}
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:

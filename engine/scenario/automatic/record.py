@@ -48,7 +48,9 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     for name in ("width_m", "height_m", "steady_start"):
         if (x := getattr(scenario.mobility, name, None)) and not written(scenario.mobility, name):
             found[f"mobility.{name}"] = x
-    if isinstance(topology := scenario.topology, Builtin) and (range_m := topology.automatic_range_m):
+    if isinstance(topology := scenario.topology, Builtin) and (
+        range_m := topology.automatic_range_m(scenario.seed)
+    ):
         radios = (radio, *(variant.radio or radio for variant in scenario.compare))
         if not all(x.needs_metres for x in radios):  # such a radio makes its own links
             found["topology.range_m"] = range_m

@@ -6,7 +6,7 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.scenario.earlier.defaults import with_old_defaults
-from engine.scenario.earlier.movement import with_first_positions
+from engine.scenario.earlier.first_network import with_first_network
 from engine.scenario.earlier.pinned import part_of, without_link_selection, without_lora_acks
 from engine.scenario.earlier.recorded import with_recorded_values
 from engine.scenario.earlier.versions import is_before
@@ -25,7 +25,7 @@ def as_simulated_by(
     invalid, and then its loader reports the error.
     """
     if is_before(engine, STARTS_STEADY_SINCE):
-        document = with_first_positions(document)
+        document = with_first_network(document)
     document = _with_automatic_values(engine, document, automatic)
     return without_lora_acks(document) if is_before(engine, HAS_LORA_ACKS_SINCE) else document
 

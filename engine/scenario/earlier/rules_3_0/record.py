@@ -9,7 +9,7 @@ from engine.documents.written import written
 from engine.networks.random_networks import Geometric
 from engine.networks.regular_networks import Regular
 from engine.scenario.automatic.record import Automatic, omitted, radio_values
-from engine.scenario.earlier.movement import with_first_positions
+from engine.scenario.earlier.first_network import with_first_network
 from engine.scenario.earlier.pinned import Document
 from engine.scenario.earlier.rules_3_0.parameters import parameters
 from engine.scenario.earlier.rules_3_0.times import times
@@ -21,7 +21,7 @@ def record_of(document: Document, protocol: Callable[[str], ProtocolSpec]) -> Au
 
     Raises: ScenarioError
     """
-    scenario = load_scenario(with_first_positions(document))
+    scenario = load_scenario(with_first_network(document))
     main = _values(scenario, Variant(), protocol)
     record = omitted(document, main)
     for k, variant in enumerate(scenario.compare):

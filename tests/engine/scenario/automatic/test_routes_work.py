@@ -6,6 +6,7 @@ from itertools import product
 import pytest
 
 from engine.core.declare import Role
+from engine.core.errors import ScenarioError
 from engine.core.profile import Family
 from engine.registry import BUILT_IN
 from engine.run.batch import run_batch
@@ -118,18 +119,22 @@ def test_the_protocols_cover_every_family():
     assert {BUILT_IN[name].profile.family for name in PROTOCOLS} == set(Family) - {Family.OTHERS}
 
 
-@pytest.mark.parametrize(
-    "network",
-    [
-        {"topology": {"kind": "star", "n": 17}},
-        {"topology": {"kind": "line", "n": 2}, "clients": {"count": 30}},
-    ],
-)
-def test_no_limit_on_links_is_chosen_that_would_partition_the_network(network):
-    given = document(protocol="shen", radio=RADIOS["unit-disk/low-power-listening"]) | network
+@pytest.mark.parametrize(("protocol", "nodes"), [("shen", 17), ("psvr", 16)])
+def test_no_limit_on_links_is_chosen_that_would_partition_the_network(protocol, nodes):
+    given = document({"kind": "star", "n": nodes}, protocol, radio=RADIOS["unit-disk/low-power-listening"])
     assert started(given).params["max_neighbours"] == 256
 
 
 def test_collisions_do_not_keep_breaking_the_ring_in_a_dense_network():
     dense = scenario("unit-disk/simple", 40, "psvr")
     assert delivery_ratio(dense | {"topology": {"kind": "geometric", "n": 40, "mean_degree": 20}}) > 0.97
+
+
+@pytest.mark.parametrize(("protocol", "nodes"), [("shen", 18), ("psvr", 17)])
+def test_a_star_whose_centre_overflows_its_queue_is_refused_with_a_queue_that_works(protocol, nodes):
+    radio = RADIOS["unit-disk/low-power-listening"]
+    given = document({"kind": "star", "n": nodes}, protocol, radio=radio, workload={"subscribers": 6})
+    with pytest.raises(ScenarioError, match=f"{nodes + 1} or more") as refusal:
+        started(given)
+    assert refusal.value.path == "radio.queue"
+    assert delivery_ratio(given | {"radio": radio | {"queue": nodes + 1}}) > 0.9

@@ -179,7 +179,16 @@ def test_the_default_range_of_a_testbed_is_recorded_where_it_makes_the_links():
     testbed = {"kind": "builtin", "name": "iotlab-grenoble", "n": 3}
     changes = {}, {"topology": testbed | {"range_m": 9}}, {"radio": {"kind": "log-distance"}}
     runs = [played(LINE | {"topology": testbed} | change, 1) for change in changes]
-    assert [run.automatic.get("topology.range_m") for run in runs] == [3, None, None]
+    chosen, *others = (run.automatic.get("topology.range_m") for run in runs)
+    assert (chosen, others) == (runs[0].setup.first_network.range_m, [None, None])
+    assert len(runs[0].setup.first_network.components()) == 1
+
+
+@pytest.mark.parametrize(("version", "record"), [("2.7.0", None), ("3.0.0", {"topology.range_m": 2})])
+def test_a_stored_part_of_a_testbed_keeps_the_range_of_the_whole(version, record):
+    testbed = {"kind": "builtin", "name": "iotlab-lille", "n": 30}
+    document = {"version": 1, "topology": testbed, "protocol": {"name": "flooding"}, "duration_s": 10}
+    assert played(as_simulated_by(version, document, record), 10).digest == "cf14eaadccf38975"
 
 
 @pytest.mark.parametrize(
