@@ -24,7 +24,13 @@ from engine.run.setup.setup import Setup
 from engine.run.simulation.energy import RadioUse, radio_use, read_meter
 from engine.run.simulation.simulation import Simulation
 from engine.run.warnings.periodic_sends import Period, Periods
-from engine.scenario.automatic.control_load import OVERLOAD, bearable_load, control_loads
+from engine.scenario.automatic.control_load import (
+    OVERLOAD,
+    TINY_NODES,
+    TINY_OVERLOAD,
+    bearable_load,
+    control_loads,
+)
 from engine.scenario.automatic.parameters import timers
 
 TARGET = 0.05
@@ -65,15 +71,16 @@ def overload_warnings(
     control = [kind for kind in sent if messages[kind].shape != "publication"]
     # Declared timers maintain a structure, but the timers of a class may also be what spreads its publications.
     suspects = control if simulation.spec.nodes.declares_timers else sent
+    most = TINY_OVERLOAD if made.first_network.n <= TINY_NODES else OVERLOAD
     if all(
-        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= OVERLOAD
+        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= most
         for kinds in (control, suspects)
     ):
         return []
     periods = {kind: found for kind, found in observe().items() if kind in suspects}
     shares = {kind: found[0].broadcast_share for kind, found in periods.items()}
     v, loads = _loads(simulation, use, shares or dict.fromkeys(control), busy)
-    if (load := sum(loads.values())) <= OVERLOAD:
+    if (load := sum(loads.values())) <= most:
         return []
     # Each kind gets an equal part of the target, and the kinds that need more have their periods raised.
     factors: dict[Period, float] = {}

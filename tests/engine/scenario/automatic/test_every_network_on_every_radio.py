@@ -75,14 +75,6 @@ SAMPLE = {
 """These combinations are fast tests."""
 
 WITHOUT_METRES = {"zones", "gnp", "builtin", "links", "quality"}
-DENSE = {"grid", "geometric", "weak-links"}
-"""On LoRa Long Slow, a node of these networks has five neighbours."""
-ON_LONG_SLOW = {
-    "psvr": set(NETWORKS),
-    "hash": DENSE,
-    "mft": DENSE,
-}
-"""The networks on which a protocol's periodic messages overload LoRa's slowest preset, whose frames take seconds."""
 
 
 def refusal(network, radio, protocol):
@@ -94,7 +86,8 @@ def refusal(network, radio, protocol):
     # An SNR depends on the bandwidth at which it was measured, and these presets have an unusual bandwidth.
     if network == "snr" and radio in ("lora/long-slow", "lora/meshcore"):
         return "radio.measured_bandwidth_hz"
-    if radio == "lora/long-slow" and network in ON_LONG_SLOW.get(protocol, ()):
+    # A frame of LoRa's slowest preset takes seconds. These tiny networks bear the hellos, but not PSVR's ring as well.
+    if (radio, protocol) == ("lora/long-slow", "psvr"):
         return "protocol.name"
     return None
 
