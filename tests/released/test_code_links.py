@@ -13,7 +13,16 @@ import pytest
 from engine.scenario import share_link
 from ringcast import register
 from tests.backend.workbench.conftest import sandbox, workbench  # noqa: F401
-from tests.released.support import SLOW_SERVERS, each, frozen, get, keeps_digest, results_of, versions
+from tests.released.support import (
+    SLOW_SERVERS,
+    each,
+    frozen,
+    get,
+    keeps_digest,
+    results_of,
+    upgraded,
+    versions,
+)
 
 
 @each("originals.json", slow=SLOW_SERVERS)
@@ -35,7 +44,7 @@ def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, nam
         x for x in versions("runs.json") if x <= min(version, "2.7.0") and run in frozen(x, "runs.json")
     ]
     version, run = (with_run[-1], run) if with_run else (min(version, "2.3.0"), "my-flood")
-    scenario = frozen(version, f"scenarios/{run}.json")
+    scenario = upgraded(version, frozen(version, f"scenarios/{run}.json"))
     scenario["protocol"]["name"] = loaded["protocol"]["name"]
     if name.startswith("exercise:"):  # its code is incomplete, so there is no released result
         scenario = sandbox.ask("GET", f"exercises/{name.removeprefix('exercise:')}")["task"]["scenario"]
