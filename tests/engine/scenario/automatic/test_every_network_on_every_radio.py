@@ -1,6 +1,7 @@
 """Runs every kind of network on every radio with nothing else set, and checks that Ringcast's choices work."""
 
 from itertools import product
+from statistics import fmean
 from typing import get_args
 
 import pytest
@@ -103,8 +104,8 @@ def allowed_warnings(network, radio, protocol):
     return kinds
 
 
-def started(network, radio, protocol):
-    document = {"version": 1, **network, "protocol": {"name": protocol}}
+def started(network, radio, protocol, seed=1):
+    document = {"version": 1, "seed": seed, **network, "protocol": {"name": protocol}}
     document |= {"workload": {"publishers": 2, "subscribers": 3}} | ({"radio": radio} if radio else {})
     return Run(load_scenario(document), trace="none", drawn=False, judged=False, engine="interpreted")
 
@@ -124,8 +125,14 @@ def problems(network, radio, protocol):
     allowed = allowed_warnings(network, radio, protocol)
     warnings = all_warnings(run, books_of(run, None), after_warmup(run))
     yield from (f"{protocol} warns: {x.text}" for x in warnings if x.kind not in allowed)
-    if protocol == "flooding" and (reach := run_report(run)["reach"]) < 0.9:
-        yield f"flooding reaches {reach:.0%}"
+    if protocol == "flooding":
+        # With frames of seconds, a random network's few publications vary too much for a single seed.
+        seeds = range(2, 11) if radio == "lora/long-slow" and network in ("geometric", "weak-links") else ()
+        others = [started(NETWORKS[network], RADIOS[radio], protocol, seed) for seed in seeds]
+        for other in others:
+            other.advance(other.scenario.duration_s)
+        if (reach := fmean(run_report(x)["reach"] for x in (run, *others))) < 0.9:
+            yield f"flooding reaches {reach:.0%}"
 
 
 def combinations():
