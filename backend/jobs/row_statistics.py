@@ -37,7 +37,7 @@ class StoredRows:
 
     def __init__(self, folder: Folder, plan: Plan | None, read: Read, unjudged: Sequence[str]) -> None:
         self._folder, self._plan, self._sweep = folder, plan, folder.sweep()
-        self._read, self._unjudged = read, unjudged
+        self._read, self._unjudged, self._format = read, unjudged, folder.format
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
@@ -92,7 +92,11 @@ class StoredRows:
         """
         if not declaration(metric).null_is_worst:
             return False
-        if needs_end_of_faults(metric) and is_cut_off(self._sweep, point):
+        if (
+            needs_end_of_faults(metric)
+            and not self._format.judges_lasting_faults
+            and is_cut_off(self._sweep, point)
+        ):
             return False
         if self._protocols is None:
             return None

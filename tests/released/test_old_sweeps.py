@@ -233,3 +233,13 @@ def test_a_row_of_2_3_0_with_a_mobile_node_says_why_its_run_differs(monkeypatch)
     with pytest.warns(UserWarning, match="link selection") as caught:
         found.reproduce(0)
     assert "The row is from engine 2.3.0. That engine selected links" in str(caught[-1].message)
+
+
+def test_a_storm_sweep_of_3_0_0_counts_its_unhealed_runs_also_without_its_summary(tmp_path):
+    """Its rows have the old definition, in which a run that ends during a storm is healed or unhealed."""
+    folder = Folder(shutil.copytree(HERE / "3.0.0/storm-sweep", tmp_path / "old"))
+    stored = [point["metrics"]["healed_s"]["unhealed"] for point in folder.read_summary()["points"]]
+    folder.remove("summary.json")
+    with pytest.warns(UserWarning, match="fault storm"):
+        summary = read_sweep(folder.path).summary
+    assert summary.query("metric == 'healed_s'")["unhealed"].tolist() == stored == [0, 1]

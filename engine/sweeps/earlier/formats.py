@@ -31,12 +31,13 @@ class Format:
     lacks_all_transmissions: bool = False  # among the default metrics
     exports_total_energy: bool = False  # as the sum of its parts, although the document does not list it
     unjudged_protocols: tuple[str, ...] = ()  # they had no judge then, so their runs have no healing time
+    judges_lasting_faults: bool = False  # a run whose faults last until the end is healed or unhealed
     warning_column: str = "format_warning"  # where the CSV export of rows warns about old definitions
 
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_9 = replace(CURRENT, number=9)
+_9 = replace(CURRENT, number=9, judges_lasting_faults=True)
 _8 = replace(_9, number=8, lacks_named_warnings=True, has_removed_metrics=True)
 _7 = replace(
     _8, number=7, lacks_metric_standings=True, lacks_all_transmissions=True, exports_total_energy=True
