@@ -172,6 +172,8 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
     found |= set(reported(play({"version": 1, "duration_s": 50, **late})))
     lossy = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "flooding"}, "radio": {"loss": 0.3}}
     found |= set(reported(play({"version": 1, "duration_s": 200, **lossy})))  # for `relapses`
+    burst = [{"t": 5, "do": "loss-burst", "loss": 0.2, "duration_s": 10}]  # for `faults_last`
+    found |= set(reported(play({"version": 1, "duration_s": 10, **lossy, "events": burst})))
     found |= set(reported(play(one_percent(battery_mah=3000))))  # for `first_empty`
     brief = late | {"events": [{"t": 1, "do": "fail-node", "node": "1"}]}  # for `briefly_on`
     found |= set(reported(play({"version": 1, "duration_s": 50, **brief})))

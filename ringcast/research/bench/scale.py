@@ -54,11 +54,12 @@ class Cost(NamedTuple):
 
 
 def set_up(nodes: int) -> Run:
-    """Set up a run of PSVR with its defaults and ten subscribers, on a random network."""
+    """Set up a run of PSVR with its declared defaults and ten subscribers, on a random network."""
     document = {
         "version": 1,
         "topology": {"kind": "gnp", "n": nodes, "mean_degree": 8, "allow_disconnected": True},
         "protocol": {"name": "psvr"},
+        "protocol_defaults": "declared",  # the published table was measured with these timers
         "workload": {"subscribers": 10, "start_s": GIVE_UP_S},
         "duration_s": GIVE_UP_S,
     }

@@ -224,7 +224,7 @@ def test_one_command_tells_a_newcomer_how_long_psvr_needs_to_heal():
     seconds = report["stabilisation"]["faults"][-1]["layers"]["all"]["seconds"]
     assert "Protocol   PSVR with its default parameters\n" in summary
     assert f"Healing    {seconds:g} s after the last fault (fail-node at 40 s)\n" in summary
-    others = summary.replace("Automatic  warmup_s = 0\n", "")
+    others = summary.replace("Automatic  lease_s = 2, forget_s = 5, warmup_s = 0\n", "")
     assert others != summary
     assert len(others.splitlines()) <= 17
 
