@@ -200,4 +200,5 @@ def _including(event: Command, radio: Radio, slow: Slowness) -> int:
 
 def _recovery_s(radio: Radio, slow: Slowness) -> float:
     # A timeout passes until the fault is noticed, and another until the recovery time is final.
-    return HEALING_PERIODS * _period_s(radio, slow) + slow.settling_s + 2 * slow.noticing_s
+    # Wrong state, as after a corruption or the root's failure, must die out before the start-up is repeated.
+    return HEALING_PERIODS * _period_s(radio, slow) + 2 * (slow.settling_s + slow.noticing_s)

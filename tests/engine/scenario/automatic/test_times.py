@@ -338,3 +338,12 @@ def test_the_last_change_of_a_trace_gets_the_time_of_a_repair(fields):
 def test_the_delay_pushes_no_change_of_a_trace_beyond_a_written_end(last_s, duration_s, delay_s):
     given = document(workload={}, duration_s=duration_s) | link_outage(10, last_s)
     assert timed(given).trace_delay_s == delay_s
+
+
+def test_a_run_with_a_long_lease_heals_from_a_corruption_in_time():
+    corruption = {"t": 600, "do": "corrupt", "nodes": "*", "layer": "*"}
+    given = document(GRID, "psvr", {"lease_s": 60}, workload={"subscribers": 3}, events=[corruption])
+    run = Run(load_scenario(given), trace="none", drawn=False)
+    run.advance(run.scenario.duration_s)
+    # Wrong entries last for about two expiries of 150 s.
+    assert run_report(run)["stabilisation"]["healing"]["layers"]["all"]["seconds"] > 275
