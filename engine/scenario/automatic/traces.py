@@ -42,7 +42,7 @@ def delay_s(scenario: Scenario, changes: Changes | None, start_s: float) -> floa
     if any(is_timed_for(changes, event, start_s) for event in scenario.events):
         return 0.0
     # The delay must not push a change beyond a written end. Half of the time after the last change stays after it.
-    ends_s = written(scenario, "duration_s"), scenario.workload and scenario.workload.end_s
+    ends_s = written(scenario, "duration_s"), scenario.workload.end_s if scenario.workload else None
     end_s = min((t for t in ends_s if t is not None), default=MAX_TIME_S)
     if changes.last_s + start_s < end_s or end_s == MAX_TIME_S:
         return start_s
