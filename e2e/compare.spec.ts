@@ -341,3 +341,16 @@ test.describe(() => {
     await expect(page.getByRole('button', { name: 'Shen', exact: true, pressed: true })).toBeVisible()
   })
 })
+
+test('compared runs with an automatic start have the same publications @slow', async ({ page }) => {
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'line', n: 3 },
+    protocol: { name: 'psvr' },
+    workload: { rate_per_s: 1 },
+    compare: [{ protocol: { name: 'shen' } }],
+  })
+  await speed(page, 10)
+  await play(page)
+  await expect(page.getByTestId('first-difference')).toContainText('how many subscribers got the first')
+})
