@@ -8,6 +8,7 @@ from engine.run.measure.columns import RATIOS, alternatives
 from engine.run.measure.columns import declaration as present_declaration
 from engine.run.measure.metrics import METRICS, Metric
 from engine.run.measure.percentiles import USUAL, check_percentile
+from engine.sweeps.earlier.formats import format_written_by
 from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_notes, with_successors
 from engine.sweeps.goal import LONGEST_NAME
 from engine.sweeps.grid import Sweep
@@ -54,6 +55,11 @@ def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
     metric = declaration(name)
     is_measured = name in metric.names(spec) if metric.family else spec.is_wholly_judged
     return metric.null_is_worst and is_measured
+
+
+def judges_lasting_faults(engine: str) -> bool:
+    """Return whether this engine version has counted a run whose faults last until its end as healed or unhealed."""
+    return format_written_by(engine).judges_lasting_faults
 
 
 def needs_end_of_faults(metric: str) -> bool:

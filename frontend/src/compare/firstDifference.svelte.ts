@@ -55,6 +55,7 @@ export function watchDifference(): () => Comparing | null {
       .toSorted((a, b) => a.t - b.t),
   )
   const topics = $derived(comparison.runs.map(({ headline }) => headline?.topic).join())
+  const startOf = (part: unknown): unknown => (part as { start_s?: unknown } | null | undefined)?.start_s
   const isStuck = ({ headline, looksBack }: Run): boolean => headline?.topic === 'wrong' && !looksBack
   const observed = $derived.by(() => {
     void [progress, histories, waiting, run.state?.jumps, topics]
@@ -68,7 +69,7 @@ export function watchDifference(): () => Comparing | null {
         measuring: one.headline?.topic === 'measuring',
         stuck: isStuck(one),
         timeScale: one.timeScale,
-        start_s: run.scenario?.compare?.[k - 1]?.start_s ?? run.effective?.workload?.start_s,
+        start_s: startOf(run.scenario?.compare?.[k - 1]) ?? startOf(run.effective?.workload),
       })),
     }))
   })

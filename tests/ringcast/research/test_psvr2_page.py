@@ -38,7 +38,7 @@ def tuned(system, label):
 
 TUNED_ROWS = {
     "PSVR 2, default and tuned": ("psvr2", "published"),
-    "PSVR": ("psvr", "published"),
+    "PSVR, lease of 10 s": ("psvr", "published"),
     "PSVR, tuned": ("psvr", "below ×2, top ×0.5"),
     "PSVR, same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
     "Shen, tuned (same tree)": ("shen", "below ×1, top ×1"),

@@ -233,7 +233,7 @@ def files_of(system):
         ("but needs {:.0f} s to recover, and", ("sb", "healed_s")),
         ("overhead, PSVR delivers {:.0f} %", ("psvr", "delivered", FIRST, "tuned")),
         ("and needs {:.0f} s to recover. With", ("psvr", "healed_s", FIRST, "tuned")),
-        ("default parameters it delivers {:.0f} %", ("psvr", "delivered")),
+        ("a lease of 10 s it delivers {:.0f} %", ("psvr", "delivered")),
         ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
         ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
         ("the tuned single tree at {:.1f}", ("single-tree", "break_even_bare", FIRST, "tuned")),
