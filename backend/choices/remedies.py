@@ -16,6 +16,7 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 from engine.registry import protocol, protocols
+from engine.scenario.automatic.link_selection import SPARE_FRAMES
 from engine.scenario.automatic.rate import rate_per_s
 from engine.scenario.proposal import (
     MEAN_DEGREE,
@@ -166,6 +167,8 @@ def _for_radio(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
         and written(scenario.radio, name := error.path.split(".")[1]) is None
     ):
         return _for_measurement(name, scenario)
+    if error.path == "radio.queue":
+        return _for_queue(scenario)
     if error.path != "radio.kind":
         return None
     if scenario.radio.needs_quality:
@@ -175,6 +178,14 @@ def _for_radio(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
     if chosen != "network":
         return _other_network(reason, scenario, keeps_mobility=not scenario.radio.needs_quality)
     return _with_plain_radio(reason, scenario)
+
+
+def _for_queue(scenario: Scenario) -> Remedy:
+    """Return the remedy for a node with more children than its transmit queue holds: a queue that suffices."""
+    frames = max(map(len, scenario.network(drawn=False).adjacency)) + SPARE_FRAMES
+    reason = "A node sends to more neighbours at once than its transmit queue holds."
+    radio = as_document(scenario).get("radio", {}) | {"queue": frames}
+    return Remedy(reason, f"with a queue of {frames:,} frames", {"radio": radio})
 
 
 def _for_measurement(name: str, scenario: Scenario) -> Remedy:

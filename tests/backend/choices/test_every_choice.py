@@ -137,10 +137,10 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
     marks, seen = unavailable(on_network, SETTINGS), []
     for radio in RADIOS.values():
         proposal, on_radio = user.choose(on_network, "radio", radio)
-        # A kind of radio is marked for what its network lacks. Periods and times depend on its preset.
+        # A kind of radio is marked for what its network lacks. Periods and the queue depend on the protocol too.
         if "preset" in radio:
             assert (radio["kind"] in marks.radios) == (getattr(proposal.problem, "path", "") == "radio.kind")
-        elif not proposal.problem or proposal.problem.path not in ("protocol.name", "duration_s"):
+        elif not proposal.problem or proposal.problem.path not in ("protocol.name", "radio.queue"):
             assert_marked(marks.radios.get(radio["kind"]), proposal)
         if proposal.warnings and proposal.way_out:
             on_radio = changed(on_radio, proposal.way_out.change)
