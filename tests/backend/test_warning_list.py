@@ -130,7 +130,7 @@ CASES = {
         radio=LORA | {"preset": "long-fast"},
     ),
     Kind.LONG_FRAMES: one_percent(payload_bytes=250),
-    Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6, params={"hello_s": 1}),
+    Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6, n=7, params={"hello_s": 1}),
     Kind.NO_CARRIER_SENSE: line("listens", radio={"kind": "unit-disk", "carrier_sense": False}),
     Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m", links=[]), radio=LORA | {"acks": False}),
     Kind.NO_EFFECT: line(events=[DROP]),

@@ -33,6 +33,8 @@ from engine.scenario.scenario import Scenario
 
 LOSSY_EXPIRY = 3.0
 """A renewal crosses several links, so where frames get lost, a subscription expires this many times later."""
+LARGE_NODES, SHORT_SILENCE_S = 100, 300.0
+"""Only in a larger network do brokers need a longer silence. In a small one, it keeps them with a weak parent."""
 QUIET_PERIODS = 16
 """The value of `repeat` on a radio that asks for rare repetitions."""
 SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
@@ -106,6 +108,8 @@ def timers(
             is_timeout = p.role is Role.TIMEOUT or name in SILENCES
             usual = hints.timeout_factor if is_timeout else hints.period_factor
             values[name] = p.default * hints.factors.get(name, usual) * crowding
+            if p.role is Role.SILENCE and (network is None or network.n <= LARGE_NODES):
+                values[name] = min(values[name], SHORT_SILENCE_S)
     # A timeout must span as many periods as it does by default, so the omitted one of the two follows the written one.
     for name, p in times.items():
         for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:

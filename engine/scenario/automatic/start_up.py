@@ -22,7 +22,7 @@ from engine.scenario.automatic.control_load import (
     renewal_periods,
 )
 from engine.scenario.automatic.link_selection import accepting_periods, links_last, thresholds
-from engine.scenario.automatic.parameters import SILENCES, timers, written_numbers
+from engine.scenario.automatic.parameters import LARGE_NODES, SILENCES, timers, written_numbers
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
@@ -37,8 +37,6 @@ SLEEPING_PERIODS, SLEEPING_PER_NODE = (70, 300), 1.5
 
 Each link that comes late may renumber the ring, so the wait grows with the nodes, between these two bounds.
 """
-LARGE_NODES = 100
-"""A larger network waits as long on a radio with rare repetitions, where the burst of the start-up clears slowly."""
 OVERLAY_PERIODS = 50
 """An overlay with longer periods of its own needs about this many of them to form."""
 
@@ -119,6 +117,7 @@ def _measuring(scenario: Scenario, network: Network, spec: ProtocolSpec | None) 
     quality_in = max(quality_in, written_in or 0.0)
     is_weak = quality_in and scenario.may_have_weak_links and survey.needs_weak_link(quality_in)
     by_chance: float = BY_CHANCE_PERIODS if is_weak else 0
+    # With rare repetitions, the burst of a large network's start-up clears as slowly.
     if (quality_in and radio.sleeps) or (radio.protocol_hints.is_quiet and network.n > LARGE_NODES):
         by_chance = min(max(SLEEPING_PERIODS[0], SLEEPING_PER_NODE * network.n), SLEEPING_PERIODS[1])
     return max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance), _hops(

@@ -52,7 +52,8 @@ def test_psvr_delivers_most_publications(given, least):
 
 @pytest.mark.slow
 def test_a_node_that_moves_one_metre_changes_the_results_by_less_than_the_seeds_do():
-    seeds, given = range(1, 5), town(30)
+    # A trace lengthens an automatic duration, so the duration is written to compare the bytes.
+    seeds, given = range(1, 5), town(30) | {"duration_s": 370}
     moved = []
     for seed in seeds:
         network = started(given | {"seed": seed}).setup.first_network

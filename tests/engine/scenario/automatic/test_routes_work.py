@@ -25,8 +25,9 @@ OWN_LIMITS = {
     ("log-distance/low-power-listening", 150, "psvr"),
     # A publication takes dozens of hops, each with only three retries.
     ("log-distance/simple", 150, "rb"),
-    # Frames take about half a second, so hidden terminals often collide.
+    # Frames take a large part of a second, so hidden terminals often collide.
     ("lora", 150, "mft"),
+    ("lora/medium-fast", 150, "mft"),
     ("lora/meshcore", 150, "shen"),
 }
 """In these cases a protocol stays below 85 % of flooding, and other timers do not help."""
