@@ -1,0 +1,1 @@
+"""Gives each missed delivery one cause: the obstacle at which its publication stopped."""
