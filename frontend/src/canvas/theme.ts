@@ -25,6 +25,13 @@ const LIGHT = {
   ghost: '#8B8E95',
   verdict: '#B3261E',
   focus: '#125FBD',
+  loss: '#C2551A',
+  collision: '#7A1F3D',
+  neighbours: '#2A9D8F',
+  ring: '#E69F00',
+  spreading: '#A58FD0',
+  left: '#6B7F1A',
+  unexplained: '#8C6D4F',
 }
 
 export type Token = keyof typeof LIGHT

@@ -1,0 +1,43 @@
+/**
+ * Gives each cause of a missed delivery and each layer its colour, as a token: `var(--token)` in CSS, and
+ * `theme.color[token]` in a picture. A layer shares its colour with the cause that is named after it.
+ * There are too many to tell apart by colour alone, so a chart also needs their titles.
+ */
+import { luminance, type Token } from './theme'
+
+const CAUSES = new Map<string, Token>([
+  ['loss', 'loss'],
+  ['collision', 'collision'],
+  ['dead-link', 'ghost'],
+  ['neighbours', 'neighbours'],
+  ['tree', 'tree'],
+  ['ring', 'ring'],
+  ['routes', 'sub'],
+  ['new-subscription', 'spreading'],
+  ['left', 'left'],
+])
+
+const LAYERS = new Map<string, Token>([
+  ['publications', 'pub'],
+  ['hood', 'neighbours'],
+  ['neighbourhood', 'neighbours'],
+  ['tree', 'tree'],
+  ['overlay', 'tree'],
+  ['ring', 'ring'],
+  ['pubsub', 'sub'],
+  ['routes', 'sub'],
+])
+
+/** The colours of other layers, such as those of plug-ins. */
+const SPARE: readonly Token[] = ['spreading', 'loss', 'left', 'collision', 'unexplained', 'ghost']
+
+export const causeColor = (cause: string): Token => CAUSES.get(cause) ?? 'unexplained'
+
+/** Returns the colours of layers that are shown together. Layers without a colour of their own take turns at the spare ones. */
+export function layerColors(layers: readonly string[]): Token[] {
+  let spare = 0
+  return layers.map((layer) => LAYERS.get(layer) ?? SPARE[spare++ % SPARE.length]!)
+}
+
+/** Returns black or white, whichever is more legible on this colour. The contrast is at least 4.5 : 1. */
+export const textOn = (color: string): string => (luminance(color) > 0.179 ? '#000' : '#fff')
