@@ -3,7 +3,6 @@
   import { untrack } from 'svelte'
   import { isNumeric, paramText, readParam } from '../../run/paramText'
   import { run } from '../../run/run.svelte'
-  import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import { OMITTED, omittedText } from '../../ui/omitted'
   import Warning from '../../ui/Warning.svelte'
@@ -16,7 +15,7 @@
 
   let { draft }: { draft: Draft } = $props()
   const choice = $derived(draft.protocol)
-  const { chosen, clash } = $derived(choice)
+  const { chosen } = $derived(choice)
 
   /** The timers that the chart of a repair has opened stand together, before the other parameters. */
   const asked = $derived(
@@ -33,7 +32,6 @@
       .flatMap(([count, word]) => (count ? `${count} ${word}` : []))
       .join(', '),
   )
-  const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
   /**
    * Describes a parameter's allowed values. A class that gives no range gets the limits ±1e9, and a `bool` gets 0 and 1.
    */
@@ -79,10 +77,9 @@
   }
   /** An error must not hide in the folded form. */
   let open = $state(untrack(() => choice.lack !== ''))
-  $effect(() => void (clash && (open = true)))
   let showsLimits = $state(untrack(() => choice.lack !== ''))
   const isWarned = (p: Param): boolean => choice.cautions.some(({ params }) => params[0] === p.name)
-  $effect(() => void (limits.some((p) => clashes(p) || isWarned(p)) && (showsLimits = true)))
+  $effect(() => void (limits.some(isWarned) && (showsLimits = true)))
 </script>
 
 {#snippet other(p: Param, value: unknown)}
@@ -148,7 +145,6 @@
     {:else}
       {@render other(p, choice.params[p.name])}
     {/if}
-    {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
     {#each choice.cautions.filter(({ params }) => params[0] === p.name) as { detail, text }, k (k)}
       <Warning text={detail?.text ?? text} />
     {/each}
@@ -182,7 +178,6 @@
   </div>
 {/if}
 <Fold title="Parameters" {note} bind:open>
-  {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
   {#if asked.length}
     <fieldset class="stack timers">
       <legend class="subheading">Timers of the step “{choice.timers?.step}”</legend>

@@ -6,8 +6,8 @@ import type { Scenario } from '../../run/scenario'
 import type { AskedTimers } from '../../state/openPanels.svelte'
 import { debounce } from '../../util/debounce'
 import { checkNumber } from '../../util/numberRange'
-import { api, asProblem } from '../../wire/api'
-import type { Caution, Param, Problem, Protocol } from '../../wire/messages.gen'
+import { api } from '../../wire/api'
+import type { Caution, Param, Protocol } from '../../wire/messages.gen'
 import type { RadioChoice } from '../radio/radioChoice.svelte'
 
 type Params = Record<string, unknown>
@@ -23,9 +23,8 @@ export class ProtocolChoice {
   private edits = $state.raw<Record<string, Params>>({})
   /** The user's own choice, while the form shows the protocol of a run and nothing is edited. */
   private beforeVisit: [Protocol | null, Record<string, Params>] | null = null
-  /** What the server says about the parameters: warnings, or an error. */
+  /** The server's warnings about the parameters. */
   cautions = $state.raw<Caution[]>([])
-  clash = $state.raw<Problem | null>(null)
 
   constructor(
     private readonly protocols: readonly Protocol[],
@@ -74,9 +73,9 @@ export class ProtocolChoice {
       .filter((p) => isNumeric(p) && p.name in this.params)
       .every((p) => checkNumber({ ...p, integer: p.kind === 'int' }, this.params[p.name]) === null),
   )
-  readonly lack = $derived(this.isInRange && !this.clash ? '' : 'Correct the parameters')
+  readonly lack = $derived(this.isInRange ? '' : 'Correct the parameters')
 
-  /** Keeps `cautions` and `clash` up to date. Call it while a component initialises. */
+  /** Keeps `cautions` up to date. Call it while a component initialises. */
   watch(): void {
     const question = $derived.by(() => {
       const declared = new Set(this.chosen.params.map(({ name }) => name))
@@ -87,22 +86,15 @@ export class ProtocolChoice {
       const [name, params] = JSON.parse(question) as [string, Params]
       if (!this.isInRange) return
       return debounce(async (signal) => {
-        try {
-          const answer = await api.cautions(name, params)
-          if (!signal.aborted) [this.cautions, this.clash] = [answer, null]
-        } catch (error) {
-          // An automatic value may be that of the previous edit, and the next proposal replaces it.
-          const problem = asProblem(error)
-          const wrong = problem.path.replace('protocol.params.', '')
-          const isOutdated = wrong in params && !(wrong in this.params)
-          if (!signal.aborted) [this.cautions, this.clash] = [[], isOutdated ? null : problem]
-        }
+        // An automatic value may be that of the previous edit, so only the check of the whole draft reports errors.
+        const answer = await api.cautions(name, params).catch(() => [])
+        if (!signal.aborted) this.cautions = answer
       })
     })
   }
 
   choose(protocol: Protocol): void {
-    if (protocol.name !== this.chosen.name) [this.cautions, this.clash, this.timers] = [[], null, null]
+    if (protocol.name !== this.chosen.name) [this.cautions, this.timers] = [[], null]
     this.picked = protocol
     this.beforeVisit = null
   }
