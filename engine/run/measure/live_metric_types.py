@@ -77,6 +77,40 @@ class SettledDeliveries(TypedDict):
     received: int
 
 
+class TypicalMiss(TypedDict):
+    """A missed delivery, for which one can ask *Why?*."""
+
+    publication: Annotated[int, Field(description="its number")]
+    subscriber: Annotated[str, Field(description="the id of the node that missed it")]
+
+
+class CauseFigures(TypedDict):
+    """The missed deliveries that stopped at one kind of obstacle."""
+
+    name: Annotated[str, Field(description="as in the metric `missed_by.NAME`")]
+    title: str
+    obstacle: Annotated[str, Field(description='completes "stopped at"')]
+    sentence: str
+    missed: int
+    typical: Annotated[TypicalMiss | None, Field(description="the middle one in time; null if there is none")]
+
+
+class LayerFigures(TypedDict):
+    """The bytes of one layer's messages."""
+
+    name: Annotated[str, Field(description="as in the metric `bytes_for.NAME`")]
+    title: Annotated[str, Field(description="with the message types of all compared runs")]
+    bytes: int
+
+
+class Accounts(TypedDict):
+    """Where a run's missed deliveries stopped, and where its bytes went. Compared runs have the same rows."""
+
+    causes: Annotated[list[CauseFigures], Field(description="they add up to expected - delivered - awaited")]
+    layers: Annotated[list[LayerFigures], Field(description="they add up to `bytes`")]
+    is_coarse: Annotated[bool, Field(description="no layer has a judge, so no cause names a layer")]
+
+
 class Figures(TypedDict):
     """The metrics by which a run is compared with others. Messages are counted at every hop."""
 
@@ -216,6 +250,7 @@ class Figures(TypedDict):
             ),
         ]
     ]
+    accounts: NotRequired[Annotated[Accounts | None, if_set("only on request")]]
     healings: Annotated[
         list[HealingFigures], Field(description="after power-on and each of the latest faults, in order")
     ]
@@ -227,6 +262,15 @@ class ComparisonFigures(TypedDict):
     runs: Annotated[
         dict[str, Figures], Field(description="by track id; a track that has stopped has an earlier `t`")
     ]
+
+
+class OptimalRoute(TypedDict):
+    """The fewest links that joined a publisher and its reachable subscribers when it published."""
+
+    links: Annotated[
+        list[list[str]] | None, Field(description="the ids of their ends; null: the optimum is unknown")
+    ]
+    is_exact: Annotated[bool, Field(description="false: an approximation, so fewer links may suffice")]
 
 
 class MetricMoment(TypedDict):

@@ -1,6 +1,16 @@
 // Written by tools/gen_wire.py from the models in backend/. Do not edit.
 /* eslint-disable */
 
+/** Where a run's missed deliveries stopped, and where its bytes went. Compared runs have the same rows. */
+export interface Accounts {
+  /** they add up to expected - delivered - awaited */
+  causes: CauseFigures[];
+  /** they add up to `bytes` */
+  layers: LayerFigures[];
+  /** no layer has a judge, so no cause names a layer */
+  is_coarse: boolean;
+}
+
 /** The frames of one publication, and what became of them. Its own frames are in the order of their start. */
 export interface Air {
   number: number;
@@ -236,6 +246,19 @@ export interface CatalogueEntry {
   licence: string;
   /** default range, for networks that have positions only */
   range_m: number | null;
+}
+
+/** The missed deliveries that stopped at one kind of obstacle. */
+export interface CauseFigures {
+  /** as in the metric `missed_by.NAME` */
+  name: string;
+  title: string;
+  /** completes "stopped at" */
+  obstacle: string;
+  sentence: string;
+  missed: number;
+  /** the middle one in time; null if there is none */
+  typical: TypicalMiss | null;
 }
 
 /** Parameters that will not do what one might expect. */
@@ -898,11 +921,11 @@ export interface FailingRun {
   advice: string;
 }
 
-/** The deliveries that the latest fault has cost so far, or else the start-up. */
+/** The deliveries that the latest fault or repair has cost so far, or else the start-up. */
 export interface FaultMisses {
-  /** in flight at the fault, in the outage that it ends, and until all layers recovered */
+  /** in flight at the command, or published from then until all layers recovered */
   total: DeliveryTally;
-  /** the part of `total` that was published before the fault */
+  /** the part of `total` that was in flight at the command */
   earlier: DeliveryTally;
   /** the latest miss in `earlier` */
   last_earlier: MissedPublication | null;
@@ -982,6 +1005,8 @@ export interface Figures {
   off_node?: string | null;
   /** the protocol's own metrics, if it has any, by column name, such as count.retries */
   own_metrics?: Record<string, OwnMetricFigure> | null;
+  /** only on request */
+  accounts?: Accounts | null;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
 }
@@ -1372,6 +1397,15 @@ export interface LayerFacts {
   /** wrong variables of this node's layer */
   wrong: number;
   facts: Fact[];
+}
+
+/** The bytes of one layer's messages. */
+export interface LayerFigures {
+  /** as in the metric `bytes_for.NAME` */
+  name: string;
+  /** with the message types of all compared runs */
+  title: string;
+  bytes: number;
 }
 
 /** A layer became legitimate, or stopped being so. */
@@ -1897,6 +1931,14 @@ export interface OldEntries {
   publications: Waste[];
   /** the wasted messages of all publications since then; null: not known */
   wasted: number | null;
+}
+
+/** The fewest links that joined a publisher and its reachable subscribers when it published. */
+export interface OptimalRoute {
+  /** the ids of their ends; null: the optimum is unknown */
+  links: string[][] | null;
+  /** false: an approximation, so fewer links may suffice */
+  is_exact: boolean;
 }
 
 /** Which node or command set a value that a node shows, and what caused that. */
@@ -3498,6 +3540,14 @@ export interface TurnedHop {
   after: number;
   /** x and y of `before` when last heard; empty: unknown */
   before_at: number[];
+}
+
+/** A missed delivery, for which one can ask *Why?*. */
+export interface TypicalMiss {
+  /** its number */
+  publication: number;
+  /** the id of the node that missed it */
+  subscriber: string;
 }
 
 /** The choices that cannot replace their part of a scenario. */

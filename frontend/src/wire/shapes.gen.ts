@@ -2,6 +2,8 @@
 /* eslint-disable */
 
 export const SHAPES = {
+  Accounts: {"causes": {"list": "CauseFigures"}, "layers": {"list": "LayerFigures"}, "is_coarse": "boolean"},
+
   Air: {"number": "number", "t": "number", "node": "number", "has_air_time": "boolean", "capture_db": {"any": ["number", "null"]}, "frames": {"list": "AirFrame"}, "receptions": {"list": "AirReception"}, "losses": {"list": "AirLoss"}, "waits": {"list": "AirWait"}, "silences": {"list": "AirSilence"}, "left_out": "number", "sleep": {"any": ["undefined", "AirSleep"]}},
 
   AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number", "woken": {"any": ["undefined", {"list": "AirWoken"}]}},
@@ -43,6 +45,8 @@ export const SHAPES = {
   Bye: {"type": {"is": ["bye"]}, "message": "string", "code": "number"},
 
   CatalogueEntry: {"name": "string", "title": "string", "summary": "string", "nodes": "number", "links": "number", "components": "number", "source": "string", "licence": "string", "range_m": {"any": ["number", "null"]}},
+
+  CauseFigures: {"name": "string", "title": "string", "obstacle": "string", "sentence": "string", "missed": "number", "typical": {"any": ["TypicalMiss", "null"]}},
 
   Caution: {"text": "string", "params": {"list": "string"}, "detail": {"any": ["WarningDetail", "null"]}},
 
@@ -164,7 +168,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "own_start_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "metric_standings": {"any": ["undefined", {"any": [{"map": "Standing"}, "null"]}]}, "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "incomparable": {"any": ["undefined", {"any": [{"map": "Incomparable"}, "null"]}]}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "own_start_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "metric_standings": {"any": ["undefined", {"any": [{"map": "Standing"}, "null"]}]}, "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "incomparable": {"any": ["undefined", {"any": [{"map": "Incomparable"}, "null"]}]}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "accounts": {"any": ["undefined", {"any": ["Accounts", "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -221,6 +225,8 @@ export const SHAPES = {
   Jump: {"node": "number", "position": "number", "why": {"is": ["shorter", "beyond", "barred", "off-path", "failed", "farther"]}},
 
   LayerFacts: {"name": "string", "title": "string", "wrong": "number", "facts": {"list": "Fact"}},
+
+  LayerFigures: {"name": "string", "title": "string", "bytes": "number"},
 
   LayerLine: {"t": "number", "node": "number", "kind": {"is": ["layer"]}, "layer": "string", "wrong": "number", "seconds": {"any": ["number", "null"]}},
 
@@ -311,6 +317,8 @@ export const SHAPES = {
   Obstacle: {"reason": "string", "way_out": "string"},
 
   OldEntries: {"positions": {"list": "number"}, "fresh": {"any": ["number", "null"]}, "stale": {"any": ["number", "null"]}, "with_candidate": {"any": ["number", "null"]}, "other_wrong": "number", "replaced": {"any": ["ReplacedEntries", "null"]}, "publications": {"list": "Waste"}, "wasted": {"any": ["number", "null"]}},
+
+  OptimalRoute: {"links": {"any": [{"list": {"list": "string"}}, "null"]}, "is_exact": "boolean"},
 
   Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
 
@@ -551,6 +559,8 @@ export const SHAPES = {
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 
   TurnedHop: {"node": "number", "before": "number", "after": "number", "before_at": {"list": "number"}},
+
+  TypicalMiss: {"publication": "number", "subscriber": "string"},
 
   Unavailable: {"networks": {"map": "Obstacle"}, "radios": {"map": "Obstacle"}, "protocols": {"map": "Obstacle"}},
 
