@@ -41,6 +41,7 @@ export function publicationSentence(scene: Scene, p: Publication): Told {
     key: own ? `publication ${p.number} ${missed ? 'missed' : onItsWay > 0}` : missed ? 'missed' : '',
     missed,
     about: p,
+    hasCost: !p.duplicates,
   }
 }
 

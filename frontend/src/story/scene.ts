@@ -121,6 +121,8 @@ export interface Told {
   deeds?: readonly Deed[]
   /** The publication that the sentence is about. */
   about?: Publication
+  /** The sentence may count the transmissions of a publication, so that its optimum can follow. */
+  hasCost?: boolean
 }
 
 /** The second line. */

@@ -140,6 +140,7 @@ function compared(scene: Scene, comparing: Comparing): Story {
       key: `compared ${deed?.from} ${mine?.number} ${t} ${mine && known?.finished} ${!life}`,
       words: action ? say`${sentence(action)} ${state}` : state,
       link: life ? undefined : link,
+      hasCost: !life && Boolean(fits),
     },
     status: life ? { ...status, link } : status,
   }
