@@ -30,7 +30,7 @@ from engine.core import storage
 from engine.core.contents import publications_in
 from engine.core.declare import NONE, Content, Count, Mean, Overflows
 from engine.core.errors import ScenarioError
-from engine.core.medium.meter import PUBLISHED
+from engine.core.medium.meter import KIND_BYTES, PUBLISHED, UPKEEP
 from engine.core.rng import Stream
 from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS, SEND, Record
 from engine.interpreted.simulator import Simulator
@@ -259,19 +259,21 @@ class Mirror(Simulator):
                 )
                 record = (*record[:7], message)
                 self._note_travel(record[1], message)
-                self._count_if_empty(v, record[6], message)
-                if self.sizes[record[6]][0] == PUBLISHED:
+                if self.traffic_row(record[6], message) == PUBLISHED:
                     self.count_publications(message)
+                elif self.sizes[record[6]][0] == PUBLISHED:
+                    # The totals below are by kind, so a frame without a publication moves to the control overhead.
+                    size = self.frame_bytes(record[6], message)
+                    self._count_sent(v, record[6], PUBLISHED, -1, -size)
+                    self._count_sent(v, record[6], UPKEEP, 1, size)
             self._held.append(record)
         # The sent bytes follow from the numbers of messages, list entries and payloads for each kind of message.
         totals = zip(report.sent, report.entries, report.payloads, strict=True)
         for kind, (count, entries, payloads) in enumerate(totals):
             row, message_bytes, entry_bytes = self.sizes[kind]
             self.counts[kind] += count
-            self.transmitted[kind] += count
-            self.traffic[row][v] += (
-                count * message_bytes + entries * entry_bytes + payloads * self.payload_bytes
-            )
+            size = count * message_bytes + entries * entry_bytes + payloads * self.payload_bytes
+            self._count_sent(v, kind, row, count, size)
         self.messages_by[v] += sum(report.sent)
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
@@ -279,12 +281,11 @@ class Mirror(Simulator):
         for name, amount in report.own_counters.items():
             self.own_counters[name] += amount
 
-    def _count_if_empty(self, v: int, kind: int, m: Any) -> None:
-        """Move the bytes of a frame without a publication to the control overhead, because the totals are by kind."""
-        if (row := self.traffic_row(kind, m)) != (row_of_kind := self.sizes[kind][0]):
-            size = self.frame_bytes(kind, m)
-            self.traffic[row_of_kind][v] -= size
-            self.traffic[row][v] += size
+    def _count_sent(self, v: int, kind: int, row: int, transmissions: int, size: int) -> None:
+        """Add transmissions of node v with `size` bytes in total to the counters of this `traffic_row`."""
+        self.traffic[row][v] += size
+        self.by_kind[kind][row] += transmissions
+        self.by_kind[kind][KIND_BYTES + row] += size
 
     def _note_travel(self, t: float, m: Any) -> None:
         """Record that the publications in message m were in transit at time t."""

@@ -119,7 +119,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "digest": [sim.digest, net.words[: k[kernel.WORDS]].tolist()],
         "counts": sim.counts,
         "messages_by": sim.messages_by,
-        "transmitted": sim.transmitted,
+        "by_kind": sim.by_kind,
         "sent_by": sim.sent_by,
         "meter": list(sim.meter()),
         "dropped": sim.dropped,
@@ -132,7 +132,6 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "pending_receivers": None,
         "radio": radio,
         "columns": {},
-        "empty_frames": sim.empty_frames,
     }
 
 
@@ -219,8 +218,8 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old_net.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
-    net.messages_by[:], net.transmitted[:] = other.messages_by, other.transmitted
-    net.sent_by[:], k[kernel.EMPTY_FRAMES] = other.sent_by, other.empty_frames
+    net.messages_by[:], net.by_kind[:] = other.messages_by, other.by_kind
+    net.sent_by[:] = other.sent_by
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
     net.alive[:], net.crash_seq[:] = sim.alive, other.crash_seq

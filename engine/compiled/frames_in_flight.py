@@ -87,7 +87,7 @@ from engine.core.medium.medium import (
     UNUSED,
     scheduler_delay_s,
 )
-from engine.core.medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy, time_access
+from engine.core.medium.meter import BYTE, HEARD_S, KIND_BYTES, SENT_S, note_too_long, occupy, time_access
 from engine.core.medium.transmissions import lacks_room, latest_end
 from engine.core.rng import GOLD, P_LOSS
 from engine.core.source import reachable
@@ -233,9 +233,12 @@ def count_transmission(
     radio_s = net.radio_s
     # The message in frame x selects the row of `traffic`: control overhead or publications.
     publication = 1 if x == NONE else publication_in(net, kind, net.local[x], E_SIZE + 1)
-    net.traffic[traffic_row(net, kind, publication)][v] += bits // BYTE
-    if x != NONE and v == net.frames[x][M_NODE]:  # otherwise it is an ACK
-        count_on_air(net, v, kind, publication)
+    row, size = traffic_row(net, kind, publication), bits // BYTE
+    net.traffic[row][v] += size
+    if x != NONE and v == net.frames[x][M_NODE]:
+        count_on_air(net, v, kind, publication, row, size)
+    else:  # an ACK
+        net.by_kind[kind][KIND_BYTES + row] += size
     occupy(radio_s, v, now, begin, end)
     for e in range(net.offset[v], net.offset[v + 1]):
         if net.link[e][L_WORKS] == WORKS:

@@ -20,7 +20,7 @@ import numpy as np
 
 from engine.compiled.memory import view
 from engine.compiled.snapshot import compilable
-from engine.core.medium.meter import PUBLISHED, UPKEEP, count_access
+from engine.core.medium.meter import KIND_BYTES, PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.steps import AHEAD, APPLIED, LOOK
 from engine.core.trace import COMMAND, DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
@@ -37,8 +37,8 @@ FIELDS = (
     *("delayed", "split"),  # see engine.interpreted.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     "steps",  # a row for each `engine.core.steps.Step`
-    *("counts", "messages_by", "transmitted", "sent_by", "dropped", "travel"),  # counters
-    *("traffic", "radio_s", "sizes"),  # see engine.core.medium.meter
+    *("counts", "messages_by", "sent_by", "dropped", "travel"),  # counters
+    *("traffic", "radio_s", "by_kind", "sizes"),  # see engine.core.medium.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
@@ -58,11 +58,10 @@ PREFETCHED = 39  # the last bucket whose memory has been prefetched
 TRIES = 40  # how often a frame to a single receiver is sent until it is lost
 TRACING, TRACE_END = range(41, 43)
 EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
-EMPTY_FRAMES = 44  # see `Engine.empty_frames`
-CHANNELS = 45  # how many channels the state has room for
-STEPS, STEPS_BEGUN, STEP_EVENTS = range(46, 49)  # the rows of `steps` in use, and the fields of `Played`
-IN_STEP = 49  # whether the latest step that has begun is not over; the budget does not apply then
-NUMBERS = 50
+CHANNELS = 44  # how many channels the state has room for
+STEPS, STEPS_BEGUN, STEP_EVENTS = range(45, 48)  # the rows of `steps` in use, and the fields of `Played`
+IN_STEP = 48  # whether the latest step that has begun is not over; the budget does not apply then
+NUMBERS = 49
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
 RECORD = 8  # numbers of a record in `trace`, without its message
@@ -389,15 +388,13 @@ def traffic_row(net: Any, kind: Int, publication: Int) -> Int:
 
 
 @inlined
-def count_on_air(net: Any, v: Int, kind: Int, publication: Int) -> None:
-    """Count a transmission by v of a message of this kind, whose field `publication` has this value."""
+def count_on_air(net: Any, v: Int, kind: Int, publication: Int, row: Int, size: Int) -> None:
+    """Count a transmission of `size` bytes by v, of a message of this kind whose field `publication` has this value."""
     net.sent_by[v] += 1
-    net.transmitted[kind] += 1
-    if net.sizes[kind][0] == PUBLISHED:
-        if publication < 1:
-            net.k[EMPTY_FRAMES] += 1
-        elif publication <= net.k[PUBLICATIONS]:
-            net.publication_counts[publication][TRANSMISSIONS] += 1
+    net.by_kind[kind][row] += 1
+    net.by_kind[kind][KIND_BYTES + row] += size
+    if row == PUBLISHED and publication <= net.k[PUBLICATIONS]:
+        net.publication_counts[publication][TRANSMISSIONS] += 1
 
 
 @inlined
@@ -414,7 +411,7 @@ def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: 
     else:
         net.traffic[row][v] += size
     if j >= NONE or v != NONE - 1 - j:
-        count_on_air(net, v, kind, publication)
+        count_on_air(net, v, kind, publication, row, size)
 
 
 @not_inlined

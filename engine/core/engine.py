@@ -56,8 +56,11 @@ class Engine(Protocol):
         """The messages that each node has handed to its radio, one at every hop."""
 
     @property
-    def transmitted(self) -> list[int]:
-        """Transmissions by kind of message: the frames that went on the air, with retries and fragments, but no ACKs."""
+    def by_kind(self) -> list[list[int]]:
+        """Transmissions and bytes by kind of message, in the columns that `engine.core.medium.meter` names.
+
+        Transmissions are the frames that went on the air, with retries and fragments, but no ACKs.
+        """
 
     @property
     def sent_by(self) -> list[int]:
@@ -66,10 +69,6 @@ class Engine(Protocol):
     @property
     def dropped(self) -> list[int]:
         """The number of times that a receiver missed a message, by reason (see `engine.core.trace.REASONS`)."""
-
-    @property
-    def empty_frames(self) -> int:
-        """How many transmissions of messages of the shape `publication` had no publication in them."""
 
     @property
     def travel(self) -> list[list[int]]:

@@ -42,7 +42,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         "digest": [sim.digest.value, sim.digest.words],
         "counts": sim.counts,
         "messages_by": sim.messages_by,
-        "transmitted": sim.transmitted,
+        "by_kind": sim.by_kind,
         "sent_by": sim.sent_by,
         "meter": list(sim.meter()),
         "dropped": sim.dropped,
@@ -57,7 +57,6 @@ def save(sim: Simulator) -> dict[str, Any]:
         else [list(x) for x in sim.pending_receivers],
         "radio": radio,
         "columns": storage.save(sim.spec, sim.st),
-        **({"empty_frames": sim.empty_frames} if sim.empty_frames else {}),
         **({"addressees": sorted(map(list, sim.addressees.items()))} if sim.addressees else {}),
         **({"counters": sim.own_counters} if sim.own_counters else {}),
     }
@@ -84,12 +83,11 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.digest = Digest(saved["digest"][0], saved["digest"][1])
     sim.counts[:] = saved["counts"]
     sim.messages_by[:] = saved["messages_by"]
-    sim.transmitted[:] = saved["transmitted"]
+    sim.by_kind[:] = saved["by_kind"]
     sim.sent_by[:] = saved["sent_by"]
     sim.traffic[:], sim.radio_s[:] = saved["meter"]
     sim.dropped[:] = saved["dropped"]
     sim.travel[:] = saved["travel"]
-    sim.empty_frames = saved.get("empty_frames", 0)
     for streams, drawn in zip(sim.streams, saved["drawn"], strict=True):
         streams.restore(drawn)
     sim.event_queue.replace(map(event, saved["event_queue"]))

@@ -36,6 +36,7 @@ from engine.core.medium.meter import (
     BUSY_UNTIL,
     BYTE,
     HEARD_S,
+    KIND_BYTES,
     PAUSE_BEGIN,
     PAUSE_END,
     SENT_S,
@@ -210,11 +211,14 @@ class FramesInFlight:
         # The message in frame x selects the row of `traffic`: control overhead or publications.
         if (row := sim.sizes[kind][0]) != UPKEEP and x != NONE:
             row = sim.traffic_row(kind, self.messages[x])
-        sim.traffic[row][v] += bits // BYTE
-        if x != NONE and v == self.frames[x][M_NODE]:  # otherwise it is an ACK
-            sim.count_on_air(v, kind, self.messages[x])
+        size = bits // BYTE
+        sim.traffic[row][v] += size
+        if x != NONE and v == self.frames[x][M_NODE]:
+            sim.count_on_air(v, kind, self.messages[x], row, size)
+        else:  # an ACK
+            sim.by_kind[kind][KIND_BYTES + row] += size
         if self.air_s:
-            seconds = self.air_s[bits // BYTE]
+            seconds = self.air_s[size]
             radio_s[SENT_S][v] += seconds
             for w in sim.receiver_nodes[v]:
                 radio_s[HEARD_S][w] += seconds

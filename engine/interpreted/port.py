@@ -50,11 +50,11 @@ class Port:
                 m = self._own_list(m, kind)
                 size += entry * m.size
         if j < -1:
-            self._count_access(v, access_slot(j), kind, m)
+            self._count_access(v, access_slot(j), kind, m, row, size)
         # A shared medium counts the frame and its bytes later, if it goes on the air.
         elif not sim.shares_medium:
             sim.traffic[row][v] += size
-            sim.count_on_air(v, kind, m)
+            sim.count_on_air(v, kind, m, row, size)
         seq = sim.seq
         sim.seq = seq + 1
         if sim.observing:
@@ -71,12 +71,12 @@ class Port:
                 sim.trace.append((SEND, sim.now, seq, sim.cause, v, to, kind, m))
         sim.transmit((sim.now + sim.delay_s, seq, v, j, kind, m))
 
-    def _count_access(self, v: int, w: int, kind: int, m: Any) -> None:
+    def _count_access(self, v: int, w: int, kind: int, m: Any, row: int, size: int) -> None:
         """Count a frame on the link between a client and its router, with its bytes and its air time."""
-        sim, size = self._sim, self._sim.frame_bytes(kind, m)
-        count_access(sim, v, w, sim.traffic_row(kind, m), size)
+        sim = self._sim
+        count_access(sim, v, w, row, size)
         if v != w:
-            sim.count_on_air(v, kind, m)
+            sim.count_on_air(v, kind, m, row, size)
         if sim.shares_medium:
             time_access(sim.radio, v, w, size)
 

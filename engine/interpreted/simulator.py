@@ -384,7 +384,7 @@ class Simulator(SimulatorState):
         for _ in range(self.tries - 1):
             if self.alive[v]:
                 self.traffic[row][v] += size
-                self.count_on_air(v, kind, m)
+                self.count_on_air(v, kind, m, row, size)
             if (reason := self.loss_reason(v, j)) == NONE:
                 break
         return reason

@@ -11,6 +11,8 @@ from typing import Any
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.medium.meter import (
+    KIND_BYTES,
+    KIND_COLUMNS,
     PUBLISHED,
     UPKEEP,
     Meter,
@@ -81,9 +83,8 @@ class SimulatorState:
         # By publication: its transmissions since the trace was last read.
         self.new_transmissions: dict[int, int] = {}
         self.messages_by = [0] * self.n
-        self.transmitted = [0] * len(spec.messages)
+        self.by_kind = [[0] * KIND_COLUMNS for _ in spec.messages]
         self.sent_by = [0] * self.n
-        self.empty_frames = 0
         self.traffic, self.radio_s = Meter.starting(self.n)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
@@ -153,18 +154,18 @@ class SimulatorState:
         """Return the row of `traffic` in which the frame with message m counts, with its retries and ACKs."""
         return PUBLISHED if self.sizes[kind][0] == PUBLISHED and carries_publication(m) else UPKEEP
 
-    def count_on_air(self, v: int, kind: int, m: Any) -> None:
-        """Count a transmission of message m by node v, which also counts for each publication in it."""
+    def count_on_air(self, v: int, kind: int, m: Any, row: int, size: int) -> None:
+        """Count a transmission of message m by node v, which has `size` bytes and this `traffic_row`."""
         self.sent_by[v] += 1
-        self.transmitted[kind] += 1
-        if self.sizes[kind][0] == PUBLISHED:
+        counts = self.by_kind[kind]
+        counts[row] += 1
+        counts[KIND_BYTES + row] += size
+        if row == PUBLISHED:
             self.count_publications(m)
 
     def count_publications(self, m: Any) -> None:
-        """Count a transmission of a message of the shape `publication` for its publications, or as an empty frame."""
-        if not carries_publication(m):
-            self.empty_frames += 1
-        elif self.observing:
+        """Count a transmission of message m for each publication in it."""
+        if self.observing:
             for number in publications_in(m):
                 self.new_transmissions[number] = self.new_transmissions.get(number, 0) + 1
 

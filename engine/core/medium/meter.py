@@ -9,7 +9,8 @@ Where air time is proportional to size, the bytes also give the time spent sendi
 times has further rows, which sum these seconds frame by frame, and note the frames that were too long for the table.
 Sleeping radios sum their seconds train by train.
 
-Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
+The tables `traffic` and `radio_s` have a row for each name below and a column for each node, and `by_kind` has a row for
+each kind of message. They are lists in one engine, and arrays in the other.
 """
 
 from collections.abc import Iterable, Sequence
@@ -29,6 +30,8 @@ ROUTE_NUMBERS = 3  # in a routing table, for each router
 UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
 # Row TRAFFIC_ROWS + k, if any, has the longest frame of message kind k that was too long to be sent.
 TRAFFIC_ROWS = 4
+# Columns of `by_kind`. UPKEEP and PUBLISHED have the transmissions, and KIND_BYTES + either has their bytes, with ACKs.
+KIND_BYTES, KIND_COLUMNS = 2, 4
 # Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
 # OVERLAP: for how long frames that it sent or heard overlapped earlier ones. BUSY_UNTIL: when the last of them ends.
 # PAUSE_BEGIN, PAUSE_END: the silence before the latest one that was counted before it began, as an ACK may be.

@@ -10,6 +10,7 @@ from itertools import zip_longest
 from math import inf, nextafter
 from typing import Any
 
+from engine.core.medium.meter import UPKEEP
 from engine.core.own_metrics import totals_between, totals_in_state
 from engine.interpreted.simulator import Simulator
 from engine.run import views
@@ -48,7 +49,7 @@ def read(run: RunState) -> Reading:
         "counters": counters(simulation),
         "messages_by": list(simulation.sim.messages_by),
         "sent_by": list(simulation.sim.sent_by),
-        "empty_frames": simulation.sim.empty_frames,
+        "by_kind": [list(row) for row in simulation.sim.by_kind],
         "ignored_requests": simulation.interventions.ignored_requests,
         "radio": energy.read_meter(simulation),
     }
@@ -83,7 +84,10 @@ class Window:
         self.counters = totals_between(self.last["counters"], first["counters"] if first else {})
         self.messages_by: list[int] = counted["messages_by"]
         self.sent_by: list[int] = counted["sent_by"]
-        self.empty_frames: int = counted["empty_frames"]
+        self.by_kind: list[list[int]] = counted["by_kind"]
+        kinds = zip(run.protocol.messages, self.by_kind, strict=True)
+        self.empty_frames = sum(row[UPKEEP] for m, row in kinds if m.shape == "publication")
+        """The transmissions of messages of the shape `publication` that had no publication in them."""
         self.ignored_requests: int = counted["ignored_requests"]
         self._meter = counted["radio"]
 
