@@ -36,6 +36,7 @@ class Publication:
     last: float = 0.0  # the time of its latest transmission or delivery
     is_by_subscriber: bool = False  # whether the publisher subscribed to it when it published
     cut_off: frozenset[int] = frozenset()  # the subscribers out of reach that were working
+    links: bytes | None = None  # see `DeliveryLog.keeps_links`; publications share them while they are equal
 
     @property
     def id(self) -> str:
@@ -118,6 +119,8 @@ class DeliveryLog:
         self._all_carry, self.only_for = all_carry, only_for or {}
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
+        self.keeps_links = False
+        """Whether each publication gets the links that worked when it was made, as `engine.networks.steiner.packed`."""
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
         # By sequence number and publication: the hops of the further publications in a frame.
         self._batched: dict[int, dict[int, int]] = {}

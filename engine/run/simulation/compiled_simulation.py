@@ -1,6 +1,6 @@
 """Implements the Simulation interface on the compiled engine."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import pairwise
 from math import inf
 from typing import Any
@@ -169,6 +169,13 @@ class CompiledSimulation(Simulation):
         net = self.sim.net
         links = net.link[net.offset[v] : net.offset[v + 1]].tolist()
         return [link[kernel.L_NODE] for link in links if link[kernel.L_WORKS] == kernel.WORKS]
+
+    def working_links(self) -> Iterable[tuple[int, int]]:
+        links, works, alive = self.sim.links, self.sim.open_links(), self.sim.net.alive
+        slots = np.flatnonzero(works & works[links.back])
+        v, w = links.near[links.back[slots]], links.near[slots]
+        kept = (v < w) & (alive[v] > 0) & (alive[w] > 0)
+        return zip(v[kept].tolist(), w[kept].tolist(), strict=True)
 
     def wrong_at(self, v: int) -> dict[str, int]:
         """Count node v's wrong variables in each judged layer."""

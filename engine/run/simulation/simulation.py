@@ -20,6 +20,7 @@ from engine.interpreted import checkpoint
 from engine.interpreted.simulator import Simulator
 from engine.layers.good_links import GoodLinks
 from engine.layers.truth import completed, structure
+from engine.networks.steiner import packed
 from engine.radios.propagation import TYPICAL_BYTES, Propagation
 from engine.run.environment.environment import Environment, Model
 from engine.run.records.deliveries import DeliveryLog, Publication
@@ -80,6 +81,7 @@ class Simulation(Environment):
         self.good = GoodLinks(quality_in, least_mw) if self.by_use else None
         self._used: list[list[int]] = []
         self.changes = 0  # of the network or the links in use, so far
+        self._packed_links, self._packed_at = b"", (NONE, NONE)
 
     @property
     def is_crowded(self) -> bool:
@@ -264,17 +266,40 @@ class Simulation(Environment):
         entry.is_by_subscriber = v in subscribers
         if entry.out_of_reach:
             entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
+        if self.deliveries.keeps_links:
+            entry.links = self._links_in_range()
 
     def _part_in_range(self) -> list[int]:
         """Return `part` as if every client were in its router's range, because its deliveries remain expected."""
-        part, network = self.part(), self.network
-        if network.out_of_range:
+        part = self.part()
+        if self.network.out_of_range:
             part = list(part)
-            for v in network.out_of_range:
-                router = network.home[v]
-                if NONE not in (part[v], part[router]) and self.cut.isdisjoint(((v, router), (router, v))):
-                    part[v] = part[router]
+            for v, router in self._distant_clients():
+                part[v] = part[router]
         return part
+
+    def _distant_clients(self) -> Iterator[tuple[int, int]]:
+        """Yield each client that only the distance separates from its router, with that router."""
+        alive = self.sim.alive
+        for v in self.network.out_of_range:
+            router = self.network.home[v]
+            if alive[v] and alive[router] and self.cut.isdisjoint(((v, router), (router, v))):
+                yield v, router
+
+    def _links_in_range(self) -> bytes:
+        """Return the links whose partitions `_part_in_range` gives. Equal links in a row are the same object."""
+        if self._packed_at != (moment := (self.changes, self.network.epoch)):
+            links, alive = [*self.working_links(), *self._distant_clients()], self.sim.alive
+            if self.spec.has_far_messages:
+                links += ((v, w) for v, w in enumerate(self.network.home) if v != w and alive[v] and alive[w])
+            if (found := packed(links)) != self._packed_links:
+                self._packed_links = found
+            self._packed_at = moment
+        return self._packed_links
+
+    @abstractmethod
+    def working_links(self) -> Iterable[tuple[int, int]]:
+        """Return the radio links between working nodes that work in both directions, each once."""
 
     def delivery_log(self) -> DeliveryLog:
         """Return the up-to-date log of all publications. Call `list_sends` before reading their `sends`."""
@@ -415,6 +440,15 @@ class InterpretedSimulation(Simulation):
     def receivers(self, v: int) -> list[int]:
         """Return the nodes that currently receive node v's frames."""
         return self.sim.receiver_nodes[v]
+
+    def working_links(self) -> Iterable[tuple[int, int]]:
+        sim = self.sim
+        return [
+            (v, w)
+            for v, receivers in enumerate(sim.receivers)
+            for w, back in receivers
+            if v < w and sim.alive[v] and sim.works[w][back]
+        ]
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         """Return the unhandled messages of these kinds: in flight, in the event queue, delayed, or waiting in a radio.

@@ -2,6 +2,7 @@
 
 from dataclasses import asdict
 from functools import partial
+from itertools import groupby, islice
 from typing import Any
 
 from engine.commands.world import Burst
@@ -64,6 +65,11 @@ def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]
         "by_subscribers": [p.number for p in (log.all if publications else ()) if p.is_by_subscriber],
         "cut_off": [
             [p.number, sorted(p.cut_off)] for p in (log.all if publications else ()) if p.out_of_reach
+        ],
+        "keeps_links": log.keeps_links,
+        "links": [
+            [None if links is None else links.hex(), len(list(same))]
+            for links, same in groupby(p.links for p in (log.all if publications else ()))
         ],
         # These are the publications and hop counts of the frames that are still in flight, by sequence number.
         "frames": [
@@ -138,6 +144,12 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.hops, entry.routed = dict(hops), set(routed)
         entry.is_by_subscriber = number in by_subscribers
         entry.cut_off = cut_off[number] if out_of_reach else frozenset()
+    simulation.deliveries.keeps_links = saved["keeps_links"]
+    entries = iter(simulation.deliveries.all)
+    for text, count in saved["links"]:
+        packed = None if text is None else bytes.fromhex(text)
+        for entry in islice(entries, count):
+            entry.links = packed
     simulation.deliveries.set_frames(saved["frames"])
     simulation.deliveries.copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:
