@@ -18,7 +18,6 @@ from engine.run.measure.delivery_states import DeliveryState
 from engine.run.measure.live_metric_types import MetricMoment
 from engine.run.measure.metrics import Results
 from engine.run.records.deliveries import Publication, made_between
-from engine.run.records.healing import affected
 from engine.run.why.command_words import moment as _moment
 
 Pair: TypeAlias = tuple[Publication, int]
@@ -239,16 +238,16 @@ def _legitimate(results: Results, layer: str) -> MetricMoment | None:
 
 
 def _missed_while_healing(results: Results, _: str) -> MetricMoment | None:
-    """Find the first publication that a subscriber missed during the last fault's outage and recovery."""
+    """Find the first publication that a subscriber missed while the last fault or its repair was healing."""
     run = results.run
     if (healing := _healing(results, "")) is None:
         return None
-    episodes = run.healing.episodes
-    counted = {
-        p.number: (p, nodes) for p, nodes in affected(episodes, run.protocol, results.books.publications)
-    }
-    pairs = _pairs([p for p, _ in counted.values()], lambda p: p.missing() & counted[p.number][1])
-    shown = _first_undelivered(results, pairs) or _at(episodes[0].t)
+    counted: dict[int, set[int]] = {}
+    for p, subscribers in results.books.while_healing(run):
+        counted.setdefault(p.number, set()).update(subscribers)
+    published = [results.books.publications[number - 1] for number in sorted(counted)]
+    pairs = _pairs(published, lambda p: p.missing() & counted[p.number])
+    shown = _first_undelivered(results, pairs) or _at(run.healing.episodes[0].t)
     return healing | {"t": shown["t"], "over_s": shown["over_s"], "healed": None}
 
 

@@ -33,8 +33,8 @@ from engine.run.measure.delivery_states import DeliveryState, is_travelling, pen
 from engine.run.measure.held import HeldPublications
 from engine.run.measure.report_types import ReportedCounts, ReportedStates
 from engine.run.measure.window import after_warmup
+from engine.run.records.charges import Charge, Charged, charges
 from engine.run.records.deliveries import Publication, made_between, tally
-from engine.run.records.healing import affected
 from engine.run.records.untraced import why_untraced
 from engine.run.simulation.copies import idle_advice
 from engine.run.state import RunState
@@ -158,16 +158,31 @@ class Books:
             "out_of_reach": {"pairs": out_of_reach.total(), **_by_name(out_of_reach)},
         }
 
+    def charged(self, charge: Charge) -> ReportedCounts:
+        """Return the `counts` of an episode's publications, in which the expected pairs are those of its charge."""
+        states, after_end = Counter[DeliveryState](), 0
+        for p, subscribers in charge.deliveries:
+            arrivals = [p.delivered[v][0] for v in subscribers if v in p.delivered]
+            states[DeliveryState.ARRIVED] += len(arrivals)
+            states.update(self.state(p, v) for v in subscribers.difference(p.delivered))
+            after_end += sum(t > self._end_s for t in arrivals)
+        counts = self.counts(charge.made)
+        return {**counts, "expected": states.total(), **_by_name(states), "after_end": after_end}
+
+    def while_healing(self, run: RunState) -> list[Charged]:
+        """Return the deliveries that are charged to the run's last fault, its repair and later harmless faults."""
+        found = charges(run.recoveries.all, run.protocol, self.publications, run.healing.episodes[0].t)
+        return [pair for x in found if x.episode.kind != "subscription" for pair in x.deliveries]
+
     def missed_while_healing(self, run: RunState) -> int | None:
-        """Count the deliveries that the run's last fault has cost, or return None if its recovery is not measured.
+        """Count the misses among `while_healing`, or return None if the run's recovery is not measured.
 
         The accounting is final, so a delivery that is still kept counts too, as in the delivery ratio.
         """
-        recovery, episodes, is_cut_off = run.healing
+        recovery, _, is_cut_off = run.healing
         if is_cut_off or not recovery.is_judged(run.protocol):
             return None
-        pairs = affected(episodes, run.protocol, self.publications)
-        return sum(len(subscribers.difference(p.delivered)) for p, subscribers in pairs)
+        return sum(len(subscribers.difference(p.delivered)) for p, subscribers in self.while_healing(run))
 
     def state(self, p: Publication, v: int) -> DeliveryState:
         """Return the final state of a publication that subscriber v has not received."""

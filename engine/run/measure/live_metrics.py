@@ -14,10 +14,11 @@ from engine.run.measure.live_load import is_overloaded
 from engine.run.measure.live_metric_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.live_reach import LiveStanding, have_other_starts, live_standings
 from engine.run.measure.metrics import Results
-from engine.run.measure.misses import concerned_by, tally_now
+from engine.run.measure.misses import tally_now
 from engine.run.measure.outlook import outlook
 from engine.run.measure.traffic_gap import traffic_gap
 from engine.run.measure.window import after_warmup
+from engine.run.records.charges import charges
 from engine.run.records.deliveries import Publication, tally
 from engine.run.state import RunState
 
@@ -179,17 +180,18 @@ def _plain(part: Part) -> dict[str, Any]:
 def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[HealingFigures]:
     """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
 
-    A recovery lasts until all layers are legitimate, or until the next fault. The deliveries of a repair count from
-    the fault that it undoes.
+    A recovery lasts until all layers are legitimate, or until the next fault.
     """
     episodes = run.recoveries.of_faults
     recoveries = episodes[-LATEST:]
+    found = charges(run.recoveries.all, run.protocol, run.publications, recoveries[0].t)
+    charged = {x.episode.t: x.deliveries for x in found}
     overlapped = {recovery.overlaps_s for recovery in recoveries}
     for k, recovery in enumerate(recoveries, len(episodes) - len(recoveries)):
         next_fault_s = episodes[k + 1].t if k + 1 < len(episodes) else inf
         t, is_judged = recovery.t, recovery.is_judged(run.protocol)
         healed_s = recovery.healed_s(run.protocol)
-        pairs = concerned_by(run, k)
+        pairs = charged[t]
         total = tally_now(run, pairs)
         cause = recovery.command if recovery.kind == "fault" else None
         yield {

@@ -660,8 +660,9 @@ METRICS = (
     ),
     Metric(
         "missed_while_healing", "deliveries missed while healing", "Healing", "less", _missed_while_healing,
-        help="The expected deliveries that did not take place, from the last fault through its outage until all "
-        "layers are correct. It is not measured if the top layer lacks a judge, or if faults last until the end.",
+        help="The expected deliveries that did not take place after the last fault and after its repair, each "
+        "time until all layers were correct. It is not measured if the top layer lacks a judge, or if faults "
+        "last until the end.",
         covers="run", on_request=True, moment="missed while healing", obstacles=_OF_HEALING,
         barred_by=(*_BY_REACHABILITY, "connectivity"),
     ),

@@ -1,8 +1,8 @@
-"""Counts the deliveries that a fault has cost. The story, the chart and the comparison show this count.
+"""Counts the deliveries that a command has cost. The story, the chart and the comparison show this count.
 
-`engine.run.records.healing` says which deliveries a fault concerns, and `delivery_states` which of them are missed.
+`engine.run.records.charges` says which deliveries belong to a command, and `delivery_states` which of them are missed.
 A delivery that is still on its way or kept is pending, so the count of a fault never includes one that arrives later.
-The report counts by the same rule, but for the last fault that did harm, and once the copies have come to rest (`books`).
+The report counts by the same rule, but once the copies have come to rest (`books`).
 """
 
 from collections.abc import Iterable, Sequence
@@ -12,16 +12,13 @@ from typing import Annotated, TypedDict
 from pydantic import Field, with_config
 
 from engine.run.measure import delivery_states
-from engine.run.records.deliveries import Publication, made_between
-from engine.run.records.healing import affected, since_fault
+from engine.run.records.charges import Charged, charges
+from engine.run.records.deliveries import made_between
 from engine.run.records.recoveries import Recovery
 from engine.run.state import RunState
 
 RECENT_S = 60.0
 """The window of `recent_misses`, before a slow radio stretches it. The timeline's delivery ratio has the same window."""
-
-Concerned = tuple[Publication, set[int]]
-"""A publication, and those of its expected subscribers that count."""
 
 
 @with_config(extra="forbid")
@@ -44,30 +41,21 @@ class MissedPublication(TypedDict):
 
 @with_config(extra="forbid")
 class FaultMisses(TypedDict):
-    """The deliveries that the latest fault has cost so far, or else the start-up."""
+    """The deliveries that the latest fault or repair has cost so far, or else the start-up."""
 
     total: Annotated[
         DeliveryTally,
-        Field(
-            description="in flight at the fault, in the outage that it ends, and until all layers recovered"
-        ),
+        Field(description="in flight at the command, or published from then until all layers recovered"),
     ]
     earlier: Annotated[
-        DeliveryTally, Field(description="the part of `total` that was published before the fault")
+        DeliveryTally, Field(description="the part of `total` that was in flight at the command")
     ]
     last_earlier: Annotated[MissedPublication | None, Field(description="the latest miss in `earlier`")]
     later: Annotated[int, Field(description="the misses of later publications, which are not in `total`")]
     last: Annotated[MissedPublication | None, Field(description="the latest miss in `total` or `later`")]
 
 
-def concerned_by(run: RunState, k: int) -> list[Concerned]:
-    """Return the deliveries that count for episode k of `Recoveries.of_faults`, in order of publication."""
-    episodes = run.recoveries.of_faults
-    next_fault_s = episodes[k + 1].t if k + 1 < len(episodes) else inf
-    return affected(since_fault(episodes[: k + 1], k), run.protocol, run.publications, next_fault_s)
-
-
-def tally_now(run: RunState, pairs: Iterable[Concerned]) -> DeliveryTally:
+def tally_now(run: RunState, pairs: Iterable[Charged]) -> DeliveryTally:
     """Count these deliveries by their state at the run's present time."""
     total = DeliveryTally(expected=0, arrived=0, missed=0, pending=0)
     for p, subscribers in pairs:
@@ -82,7 +70,7 @@ def tally_now(run: RunState, pairs: Iterable[Concerned]) -> DeliveryTally:
 
 def misses_of(run: RunState) -> FaultMisses:
     """Return what the latest fault has cost until the run's present time."""
-    return _misses(run, run.recoveries.last_fault, concerned_by(run, len(run.recoveries.of_faults) - 1))
+    return _misses(run, run.recoveries.last_fault)
 
 
 def subscription_misses_of(run: RunState) -> FaultMisses | None:
@@ -90,7 +78,7 @@ def subscription_misses_of(run: RunState) -> FaultMisses | None:
     last = run.recoveries.last
     if last.kind != "subscription":
         return None
-    return _misses(run, last, affected([last], run.protocol, run.publications))
+    return _misses(run, last)
 
 
 def recent_misses(run: RunState) -> int:
@@ -99,11 +87,12 @@ def recent_misses(run: RunState) -> int:
     return tally_now(run, ((p, p.expected) for p in made_between(run.publications, since_s)))["missed"]
 
 
-def _misses(run: RunState, episode: Recovery, pairs: list[Concerned]) -> FaultMisses:
+def _misses(run: RunState, episode: Recovery) -> FaultMisses:
+    _, made, pairs = charges(run.recoveries.all, run.protocol, run.publications, episode.t)[0]
     earlier = [pair for pair in pairs if pair[0].t < episode.t]
-    healed_s = episode.end if episode.end is not None and episode.is_judged(run.protocol) else inf
-    # A long run has many such publications, and most of them have reached everybody.
-    later = [(p, p.expected) for p in made_between(run.publications, healed_s) if p.missing()]
+    # A long run has many later publications, and most of them have reached everybody.
+    after = run.publications[made[-1].number :] if made else made_between(run.publications, episode.t)
+    later = [(p, p.expected) for p in after if p.missing()]
     return FaultMisses(
         total=tally_now(run, pairs),
         earlier=tally_now(run, earlier),
@@ -113,6 +102,6 @@ def _misses(run: RunState, episode: Recovery, pairs: list[Concerned]) -> FaultMi
     )
 
 
-def _last_missed(run: RunState, pairs: Sequence[Concerned]) -> MissedPublication | None:
+def _last_missed(run: RunState, pairs: Sequence[Charged]) -> MissedPublication | None:
     found = (p for p, subscribers in reversed(pairs) if subscribers & delivery_states.missed(run, p))
     return next((MissedPublication(number=p.number, t=p.t) for p in found), None)

@@ -210,8 +210,9 @@ class ReportedFault(ReportedCounts, FaultRecovery):
     """An episode: the recovery from power-on, from the faults of one moment, or from a change of subscriptions.
 
     A recovery lasts until all layers are legitimate. If that does not happen, or if no layer is judged, it lasts until
-    the next entry or the end of the run. The four states give the final outcome of the expected pairs of the
-    publications that were made during the recovery.
+    the next entry or the end of the run. The four states give the final outcome of the expected pairs that are charged
+    to the episode: those in flight at its fault, and those of the publications that were made during the recovery,
+    unless they were still in flight at a later fault. No pair belongs to two entries.
 
     A change of subscriptions joins an episode that is still open, and otherwise has its own entry. A command without
     effect, such as a request to a failed node, has no entry.
@@ -228,8 +229,8 @@ class ReportedHealing(Part):
     missed: Annotated[
         int | None,
         Field(
-            description="the expected deliveries that did not take place, from the fault through its outage until the "
-            "recovery, with those that were in flight at the fault; null if the top layer has no judge"
+            description="the expected deliveries that did not take place, summed over the entries of `faults` from the "
+            "fault on, including its repair; null if the top layer has no judge"
         ),
     ]
     faults_last: NotRequired[

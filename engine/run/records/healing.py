@@ -7,8 +7,8 @@ The time to heal counts from the last command that did harm, which may be a repa
   command interrupts a recovery, that recovery goes on. If chance or a subscription may have caused the errors after it,
   the longer of the two recoveries counts. A move is like them, unless it visibly disturbs a network that has recovered.
 
-The misses count from the fault itself. They cover its outage until the repair, the recoveries, the copies that were in
-flight, and also those later commands, because a loss burst can destroy publications without making a variable wrong.
+The misses are the sum of the `charges` of the fault, its repair and those later commands, because a loss burst can
+destroy publications without making a variable wrong.
 
 A run whose faults go on until its last instant has neither a time to heal nor such misses.
 """
@@ -16,12 +16,9 @@ A run whose faults go on until its last instant has neither a time to heal nor s
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
-from math import inf
 from typing import NamedTuple
 
 from engine.commands.registry import COMMANDS
-from engine.core.declare import ProtocolSpec
-from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.recoveries import Recovery
 
 _INDIRECT = frozenset(command.name() for command in COMMANDS if command.is_indirect)
@@ -65,10 +62,10 @@ def healing_of(episodes: Sequence[Recovery]) -> Healing:
         else:
             current, rival, first = episode, None, k
         included_s = episode.t
-    return Healing(_longer(rival, current), since_fault(episodes, first))
+    return Healing(_longer(rival, current), _since_fault(episodes, first))
 
 
-def since_fault(episodes: Sequence[Recovery], first: int) -> Sequence[Recovery]:
+def _since_fault(episodes: Sequence[Recovery], first: int) -> Sequence[Recovery]:
     """Return the episodes from index `first` on, preceded by those since the faults that they undo."""
     begin_s = episodes[first].t
     for k in reversed(range(len(episodes))):
@@ -76,32 +73,6 @@ def since_fault(episodes: Sequence[Recovery], first: int) -> Sequence[Recovery]:
             return episodes[k + 1 :]
         begin_s = min(begin_s, episodes[k].outage_s)
     return episodes
-
-
-def affected(
-    episodes: Sequence[Recovery], spec: ProtocolSpec, published: Sequence[Publication], until_s: float = inf
-) -> list[tuple[Publication, set[int]]]:
-    """Return the publications that consecutive episodes concern, in order, each with the expected subscribers that count.
-
-    A recovery without an end lasts until the next episode, and the last until `until_s`.
-    """
-    found: dict[int, set[int]] = {}
-    covered_s = (
-        inf  # the outages of later episodes cover the time from here to the end of the present episode
-    )
-    for episode in reversed(episodes):
-        end_s = episode.end if episode.end is not None and episode.is_judged(spec) else until_s
-        found |= {
-            p.number: set(p.expected)
-            for p in made_between(published, episode.outage_s, min(end_s, covered_s))
-        }
-        covered_s, until_s = min(covered_s, episode.outage_s), episode.t
-        for number, *receivers in episode.in_flight:
-            p = published[number - 1]
-            addressed = p.expected.intersection(receivers) if receivers else p.expected
-            waiting = {v for v in addressed if v not in p.delivered or p.delivered[v][0] > episode.t}
-            found.setdefault(number, set()).update(waiting)
-    return [(published[number - 1], subscribers) for number, subscribers in sorted(found.items())]
 
 
 def _is_indirect(episode: Recovery, previous: Recovery) -> bool:

@@ -21,12 +21,11 @@ from collections import deque
 from collections.abc import Callable, Mapping, Sequence, Set
 from copy import copy
 from dataclasses import dataclass, field
-from math import ceil, inf
+from math import ceil
 from typing import Any, Literal, NamedTuple
 
 from engine.commands.registry import COMMANDS
 from engine.core.declare import ProtocolSpec
-from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.relapses import Relapses
 
 KEPT = 1_000
@@ -126,13 +125,6 @@ class Recovery:
     def healed_s(self, spec: ProtocolSpec) -> float | None:
         """Return the seconds from the fault to `end`, or None if the run has not recovered or that is unknown."""
         return self.end - self.t if self.end is not None and self.is_judged(spec) else None
-
-    def publications(
-        self, spec: ProtocolSpec, published: Sequence[Publication], following_s: float = inf
-    ) -> list[Publication]:
-        """Return the publications that were made until the run recovered, or else until the next fault."""
-        until_s = self.end if self.end is not None and self.is_judged(spec) else following_s
-        return made_between(published, self.t, until_s)
 
     def seconds(self) -> list[float | None]:
         """Return for each layer the seconds from the fault until it was legitimate, or None if it is not."""

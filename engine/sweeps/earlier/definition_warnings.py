@@ -158,6 +158,12 @@ OLD_DEFINITIONS = (
         "unhealed run, although there is no healing time.",
         applies=lambda sweep: bool(cut_off_points(sweep)[1]),
     ),
+    OldDefinition(
+        [9], "the misses during an outage", "missed_while_healing",
+        "Ringcast 3.0.0 counted all misses between a fault and its repair, even after the network had recovered from "
+        "the fault, so too many deliveries can seem missed on a lossy radio.",
+        words=('"restore-', '"add-link"', '"storm"', '"trace"', '"change-links"'),
+    ),
 )  # fmt: skip
 
 

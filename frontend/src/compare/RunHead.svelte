@@ -54,9 +54,8 @@
     comparison.runs.every((one) => one.summary?.parts.length === of.summary?.parts.length),
   )
   const deliveries = $derived(publication && comparable(publication, comparison.runs.map(shownPublication)))
-  const news = $derived(
-    life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
-  )
+  const isAfterFault = $derived(comparison.runs.some(hasRepair) && !run.hunting)
+  const charged = $derived(isAfterFault && !life ? deliveriesOf(of) : null)
 
   /** The least width of a chart with its margins, px. A phone's maps leave no height for charts. */
   const CHART_WIDTH = 300
@@ -65,10 +64,8 @@
   /** From this width on, the line of the misses has room for the time of the last miss, px. */
   const LAST_MISS = 470
   let width = $state(0)
-  const hasChart = $derived(
-    comparison.runs.some(hasRepair) && !run.hunting && !media.phone && !media.flat && width >= CHART_WIDTH,
-  )
-  const sinceFault = $derived(hasChart && !life ? deliveriesOf(of) : null)
+  const hasChart = $derived(isAfterFault && !media.phone && !media.flat && width >= CHART_WIDTH)
+  const sinceFault = $derived(hasChart ? charged : null)
   /**
    * The story says how far the repair is, and the line of the title counts the misses. Subscribers that this run has cut
    * off are no misses, so they remain news.
@@ -80,6 +77,13 @@
       false,
       sameParts,
     ),
+  )
+
+  /** After a fault, a header without a chart and a saved picture have the chart's count of misses too. */
+  const news = $derived(
+    charged?.lastMissed
+      ? [otherNews, missesText(charged, originOf(of), true)].filter(Boolean).join(' · ')
+      : life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
   )
 
   const value = $derived(life?.value ?? (figure === undefined ? '–' : count(figure)))
@@ -95,7 +99,7 @@
   )
 
   function askWhy(): void {
-    const asked = sinceFault?.lastMissed?.number ?? publication?.number ?? null
+    const asked = charged?.lastMissed?.number ?? publication?.number ?? null
     comparison.inspect(of)
     ui.why = asked
   }

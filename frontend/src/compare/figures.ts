@@ -236,7 +236,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         label: cause
           ? `Missed while healing after ${titleWithNouns(cause, name)}`
           : 'Missed during the start-up',
-        help: 'The deliveries that were missed until the state was correct, without those that may still arrive. A repair includes its outage.',
+        help: 'The deliveries that were missed from this moment until the state was correct or the next fault or repair came, without those that may still arrive.',
         state: (f) => (judged(f) && (!judged(f)?.final || judged(f)?.pending) ? 'pending' : 'final'),
         value: (f) => judged(f)?.missed ?? null,
       },

@@ -881,7 +881,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The expected deliveries that did not take place, from the last fault through its outage until all layers are correct. It is not measured if the top layer lacks a judge, or if faults last until the end.",
+    "help": "The expected deliveries that did not take place after the last fault and after its repair, each time until all layers were correct. It is not measured if the top layer lacks a judge, or if faults last until the end.",
     "family": "",
     "of_delivered": false,
     "says": "",

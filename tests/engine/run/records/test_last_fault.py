@@ -42,8 +42,7 @@ def test_a_loss_that_is_too_short_to_make_a_variable_wrong_has_misses(faults):
     """The publications at 10.5 and 11.5 s are lost."""
     run = play(flood(*faults))
     assert measured(run)[1] == 2
-    last = live_metrics(run)["healings"][-1]
-    assert (last["t"], last["missed"]) == (12, 2)
+    assert [(x["t"], x["missed"]) for x in live_metrics(run)["healings"][1:]] == [(10, 2), (12, 0)]
 
 
 RING = {"kind": "ring", "n": 6}
@@ -64,7 +63,7 @@ OUTAGES = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("faults", OUTAGES.values(), ids=OUTAGES)
-def test_the_misses_of_a_repair_count_from_its_fault_also_after_a_snapshot(faults):
+def test_the_misses_of_a_fault_and_its_repair_are_summed_also_after_a_snapshot(faults):
     """Nothing else goes wrong, so they are all misses of the run."""
     events = [subscribe("2", t=10), *(publish("0", k + 0.5) for k in range(15, 45)), *faults]
     document = document_of("single-tree", RING, events, 50)

@@ -319,11 +319,11 @@ def test_a_snapshot_remembers_that_an_effect_is_pending():
     assert (run.recoveries.last.t, run.recoveries.last.joined) == (10, {"subscribe": 1})
 
 
-def test_a_subscription_does_not_end_the_publications_of_a_fault_that_is_not_judged(monkeypatch):
+def test_the_next_episode_ends_the_publications_of_a_fault_that_is_not_judged(monkeypatch):
     # The fault has no known end, as in a protocol whose top layer has no judge.
     monkeypatch.setattr(Recovery, "is_judged", lambda self, spec: "corrupt" not in self.caused_by)
     corrupt = {"t": 8, "do": "corrupt", "node": "0", "layer": "tree", "field": "dist", "value": 0}
-    run = play(scenario(SHORT, [corrupt, subscribe("1", t=12), publish("0", 14)], 15))
+    run = play(scenario(SHORT, [corrupt, publish("0", 10), subscribe("1", t=12), publish("0", 14)], 15))
     _, fault, subscription = run_report(run)["stabilisation"]["faults"]
     assert (subscription["kind"], fault["publications"]) == ("subscription", 1)
-    assert (fault["delivered"], fault["expected"], row_of(run)["missed_while_healing"]) == (1, 1, None)
+    assert (fault["expected"], row_of(run)["missed_while_healing"]) == (0, None)

@@ -61,6 +61,7 @@ FLAWS = [
     ("a transmission", (1, 8), LORA, "all_transmissions transmissions_per_delivery sent_by.most", "messages"),
     ("the number of messages", (1, 8), {}, "messages messages_per_publication sent.SUB", "sent_by.most"),
     ("the misses after a fault", (1, 8), {}, "missed_while_healing", "healed_s missed"),
+    ("the misses during an outage", (9, 9), event("restore-link"), "missed_while_healing", "healed_s missed"),
     ("the last fault", (1, 8), {}, "healed_s stabilised_s.tree", "missed_while_healing"),
     ("the end of the load", (1, 8), {"workload": {"churn_per_s": 1}}, "delivery_ratio delay_s.p95", "expected"),
 ]  # fmt: skip
