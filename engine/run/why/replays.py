@@ -1,7 +1,7 @@
 """Replays a publication in copies of the run, with corrections, within a budget of engine events."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from math import nextafter
 from typing import Any, TypeAlias
@@ -12,7 +12,7 @@ from engine.commands.outage import Target
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
-from engine.core.errors import PluginError, ProtocolBug, ScenarioError
+from engine.core.errors import Interruption, PluginError, ProtocolBug, ScenarioError
 from engine.core.trace import BY_CHANCE, REASONS, RECV
 from engine.interpreted.port import LOCAL
 from engine.interpreted.simulator import Simulator
@@ -178,7 +178,7 @@ class Replays:
     def just_before(self, t: float, corrections: Sequence[Correction] = ()) -> Run:
         """Return a replay with the earlier corrections, at the moment at which a correction for time t takes effect."""
         run, _ = self._begin(corrections, lucky=False, held=t == self.publication.t)
-        with suppress(PluginError, ScenarioError):
+        with _until_failure(run, corrections):
             self._restore_until(run, corrections, t)
             self.advance(run, t if t == self.publication.t else nextafter(t, 0.0))
         return run
@@ -188,8 +188,7 @@ class Replays:
     ) -> Outcome:
         """Replay until these subscribers have the publication or have missed it. If `lucky`, the radio loses no copy."""
         run, saved = self._begin(corrections, lucky=lucky)
-        # A rule may fail on the corrected state, and a later command may not fit this other course of the run.
-        with suppress(PluginError, ScenarioError):
+        with _until_failure(run, corrections):
             self.advance(run, self.publication.t)
             self._restore_until(run, corrections, self.publication.last + run.scaled_time(LONGER_S))
             self.spread(run, self.publication.number, subscribers)
@@ -254,6 +253,23 @@ class Replays:
             if self.publication.t < c.t < until:
                 self.advance(run, nextafter(c.t, 0.0))
                 c.source.copy_to(run.simulation, c.node, c.places)
+
+
+@contextmanager
+def _until_failure(run: Run, corrections: Sequence[Correction]) -> Iterator[None]:
+    """End a replay if a rule fails on the corrected state, or a later command does not fit this other course of the run.
+
+    A class may rely on its attributes agreeing with each other and with its timers, which a correction can break. The
+    declared built-in protocols must tolerate any state, so their exceptions remain bugs.
+    """
+    try:
+        yield
+    except TooLong, Interruption, MemoryError:
+        raise
+    except Exception as error:
+        is_corrected = any(isinstance(c, Restored) for c in corrections)
+        if not (isinstance(error, ScenarioError) or (is_corrected and not run.protocol.nodes.declares_state)):
+            raise
 
 
 def _is_obsolete(command: Command, run: Run, changes: Iterable[LeftOut]) -> bool:

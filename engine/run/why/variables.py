@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from engine.core import storage
+from engine.core.contents import Given, given_as
 from engine.core.declare import Field, Input, Seconds
 from engine.core.value_text import text_of
 from engine.run.simulation.simulation import Simulation
@@ -54,7 +55,8 @@ class Source:
         right, found = (simulation.spec.nodes.variables(sim.st, v) for sim in (ours, theirs))
         key = simulation.spec.layers[-1].key
         for name in right:
-            places += [Place(key, name, None, path) for path in _differing_keys(right[name], found.get(name))]
+            paths = _differing_keys(right[name], found.get(name))
+            places += [Place(key, name, None, path) for path in paths if not _is_timer(right[name], path)]
         return places
 
     def copy_to(self, simulation: Simulation, v: int, places: Iterable[Place]) -> None:
@@ -116,6 +118,13 @@ def _differing_keys(right: Any, found: Any) -> list[tuple[Any, ...]]:
             (x,) for x in keys if (x in right, as_text(right.get(x))) != (x in found, as_text(found.get(x)))
         ]
     return [] if as_text(right) == as_text(found) else [()]
+
+
+def _is_timer(value: Any, path: tuple[Any, ...]) -> bool:
+    """Whether an attribute or its entry is a timer. Its copy would belong to the other run, and cancel nothing here."""
+    if path:
+        value = value.get(path[0]) if isinstance(value, dict) else path[0]
+    return given_as(value) is Given.TIMER
 
 
 def _set_attribute(node: Any, place: Place, right: Any) -> None:
