@@ -29,7 +29,7 @@ FAMILIES = {
         ["mean", "most", "brokers", "clients"],
         "the average and the busiest node, and by the brokers and clients of `mft`",
     ),
-    "traffic": (["publications", "upkeep"], "publications, and as control overhead"),
+    "traffic": (["LAYER", "upkeep"], "one layer, and as control overhead"),
     "counter": (["NAME"], "an event"),
     "observed": (["NAME"], "a value"),
 }

@@ -10,6 +10,7 @@ from engine.core.declare import NONE, Count, Mean, ProtocolSpec, Role, fields
 from engine.core.own_metrics import own_values
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
+from engine.networks.steiner import MOST_NODES, MOST_SUBSCRIBERS, Optimum
 from engine.run.measure.books import Books, books_of
 from engine.run.measure.comparability import (
     BOARD,
@@ -26,7 +27,9 @@ from engine.run.measure.comparability import (
     TRAINS,
     Obstacle,
 )
+from engine.run.measure.costs import LAYERS, bytes_by_layer, costs_of
 from engine.run.measure.delivery_states import finished
+from engine.run.measure.optimum import optima_of
 from engine.run.measure.reach import Bar
 from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.measure.window import Window, after_warmup
@@ -83,6 +86,11 @@ class Results:
     def tallies(self) -> dict[str, Any]:
         """Sums over the publications; None where a sum is unknown."""
         return self.books.sums(self.published)
+
+    @cached_property
+    def optima(self) -> list[Optimum | None]:
+        """The optimum of each publication in `published`."""
+        return optima_of(self.run, self.published)
 
     @cached_property
     def finished(self) -> list[Publication]:
@@ -212,7 +220,7 @@ class Metric(NamedTuple):
             "cost": [f"{name}.{part}" for name in sent for part in PARTS] if spec.by_content else [],
             "nodes": ["mean", "most"] if spec.name_of(Role.RECORDS) else [],
             "purpose": list(PURPOSES),
-            "traffic": ["publications", "upkeep"],
+            "traffic": [*LAYERS, "upkeep"],
             "senders": ["mean", "most", *(["brokers", "clients"] if "brokers" in spec.overlays else [])],
         }
         return [f"{self.name}.{member}" for member in members[self.family]] if self.family else [self.name]
@@ -367,11 +375,24 @@ def per_node(results: Results, sent: Sequence[int]) -> Mapping[str, float | None
 
 
 def _bytes_for(results: Results) -> Mapping[str, int | None]:
-    """Return the bytes sent for publications and for control overhead, or None for both if they cannot be told apart."""
-    use = results.radio_use
+    """Return the bytes of each layer, and the subtotal `upkeep` of all layers but the publications.
+
+    That subtotal and the publications are None if they cannot be told apart.
+    """
+    by_layer = bytes_by_layer(costs_of(results))
     if results.books.untraced:
-        return dict.fromkeys(("publications", "upkeep"))
-    return {"publications": sum(use.publication_bytes), "upkeep": sum(use.upkeep_bytes)}
+        return {**by_layer, "publications": None, "upkeep": None}
+    return by_layer | {"upkeep": sum(by_layer.values()) - by_layer["publications"]}
+
+
+def _optimum(results: Results) -> int | None:
+    """Return the sum of the publications' optima, or None if one of them is unknown."""
+    sizes = [optimum.size for optimum in results.optima if optimum is not None]
+    return sum(sizes) if len(sizes) == len(results.optima) else None
+
+
+def _approximate_optima(results: Results) -> int:
+    return sum(optimum is not None and not optimum.is_exact for optimum in results.optima)
 
 
 _TOTAL = ((DURATION, None),)
@@ -439,6 +460,12 @@ METRICS = (
         moment="costliest", of_delivered=True, barred_by=_BY_REACH,
     ),
     Metric(
+        "optimum_per_publication", "optimum per publication", "Cost", "", ratio=("optimum", "publications"),
+        counted=False, covers="publications", on_request=True, barred_by=_BY_REACHABILITY,
+        help="The fewest links that join a publisher and its reachable subscribers, on average. Only broadcasts can reach "
+        "them all with fewer transmissions. With approximate optima, the true value is at most this.",
+    ),
+    Metric(
         "all_transmissions", "transmissions of all kinds", "Cost", "less", lambda r: sum(r.window.sent_by),
         help="The frames that went on the air, of publications and control messages. Every hop, retry and fragment "
         "counts, but ACKs do not.",
@@ -488,7 +515,8 @@ METRICS = (
     ),
     Metric(
         "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
-        help="By all nodes.", of_delivered=True, obstacles=_OF_BYTES,
+        help="By all nodes, with retries and ACKs. The layers add up to all bytes, and the upkeep is their subtotal "
+        "without the publications.", of_delivered=True, obstacles=_OF_BYTES,
     ),
     Metric(
         "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",
@@ -644,6 +672,16 @@ METRICS = (
         "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
         moment="costliest", of_delivered=True,
         obstacles=((DURATION, "transmissions_per_publication"),), barred_by=_BY_REACH,
+    ),
+    Metric(
+        "optimum", "optimum of all publications", "Cost", "", _optimum, counted=False, covers="publications",
+        help="The sum of the fewest links that join each publisher and its reachable subscribers.", on_request=True,
+        barred_by=_BY_REACHABILITY,
+    ),
+    Metric(
+        "approximate_optima", "approximate optima", "Cost", "", _approximate_optima, covers="publications",
+        help=f"The publications with more than {MOST_SUBSCRIBERS} subscribers or on more than {MOST_NODES} nodes for "
+        "which only an upper bound of the optimum is known.", on_request=True, barred_by=_BY_REACHABILITY,
     ),
     Metric(
         "hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest",

@@ -144,6 +144,23 @@ export const METRICS = {
     ],
     "is_ratio": true
   },
+  "optimum_per_publication": {
+    "title": "optimum per publication",
+    "group": "Cost",
+    "better": "",
+    "unit": "",
+    "counted": false,
+    "help": "The fewest links that join a publisher and its reachable subscribers, on average. Only broadcasts can reach them all with fewer transmissions. With approximate optima, the true value is at most this.",
+    "family": "",
+    "of_delivered": false,
+    "says": "",
+    "covers": "publications",
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": true
+  },
   "all_transmissions": {
     "title": "transmissions of all kinds",
     "group": "Cost",
@@ -319,7 +336,7 @@ export const METRICS = {
     "better": "less",
     "unit": "B",
     "counted": true,
-    "help": "By all nodes.",
+    "help": "By all nodes, with retries and ACKs. The layers add up to all bytes, and the upkeep is their subtotal without the publications.",
     "family": "traffic",
     "of_delivered": true,
     "says": "",
@@ -805,6 +822,40 @@ export const METRICS = {
     "covers": "publications",
     "barred_by": [
       "reach"
+    ],
+    "is_ratio": false
+  },
+  "optimum": {
+    "title": "optimum of all publications",
+    "group": "Cost",
+    "better": "",
+    "unit": "",
+    "counted": false,
+    "help": "The sum of the fewest links that join each publisher and its reachable subscribers.",
+    "family": "",
+    "of_delivered": false,
+    "says": "",
+    "covers": "publications",
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": false
+  },
+  "approximate_optima": {
+    "title": "approximate optima",
+    "group": "Cost",
+    "better": "",
+    "unit": "",
+    "counted": true,
+    "help": "The publications with more than 10 subscribers or on more than 500 nodes for which only an upper bound of the optimum is known.",
+    "family": "",
+    "of_delivered": false,
+    "says": "",
+    "covers": "publications",
+    "barred_by": [
+      "reach",
+      "reachability"
     ],
     "is_ratio": false
   },

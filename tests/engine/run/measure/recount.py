@@ -49,6 +49,7 @@ class Recount:
         self.messages, self.dropped = Counter(), Counter()
         self.transmissions = self.unseen_retries = 0
         self.least_bytes, self.most_bytes = Counter(), Counter()  # by node and "publication" or "upkeep"
+        self.least_by_message, self.most_by_message = Counter(), Counter()  # by message and the same part
         self._events, self._ids, self._graph = document["events"], ids, nx.Graph(links)
         self._graph.add_nodes_from(ids)
         self._end_s = document["duration_s"]
@@ -156,6 +157,8 @@ class Recount:
         """Add to the lower and the upper bound of the bytes that a node has sent for this frame's purpose."""
         self.least_bytes[node, frame["part"]] += least
         self.most_bytes[node, frame["part"]] += most
+        self.least_by_message[frame["message"], frame["part"]] += least
+        self.most_by_message[frame["message"], frame["part"]] += most
 
     def _on_air(self, line):
         """Count the bytes of one transmission attempt on a shared medium, and of a possible ACK."""

@@ -13,7 +13,9 @@ from engine.core.trace import COMMAND, as_json
 from engine.registry import protocol, protocols
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
+from engine.run.measure.costs import LAYERS, costs_of
 from engine.run.measure.delivery_states import is_final, is_travelling
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -127,6 +129,17 @@ def check_traffic(report, row, counted):
     assert row["bytes"] == total["bytes"] == total["publication_bytes"] + total["upkeep_bytes"]
 
 
+def check_costs(run, row, counted):
+    """Assert that each type of message has the recounted bytes, and that the layers add up to the row's totals."""
+    costs, found = costs_of(Results(run)), Counter()
+    for cost in costs:
+        found[cost.message, "publication" if cost.layer == "publications" else "upkeep"] += cost.bytes
+    for key in found | counted.most_by_message:
+        assert counted.least_by_message[key] <= found[key] <= counted.most_by_message[key], key
+    assert sum(row[f"bytes_for.{layer}"] for layer in LAYERS) == found.total() == row["bytes"]
+    assert sum(cost.transmissions for cost in costs) == row["all_transmissions"]
+
+
 def sums(publications, end_s, pick):
     """The sums of a row over these publications. `pick` chooses among the possible hops and transmissions."""
     received = [(p, node) for p in publications for node in p.arrived.keys() & (p.expected | p.out_of_reach)]
@@ -183,6 +196,7 @@ def compare(document, engine="interpreted"):
     assert row["digest"] == report["digest"]
     check_publications(report, counted)
     check_traffic(report, row, counted)
+    check_costs(run, row, counted)
 
     at_end = deepcopy(counted.publications)
     has_stored = not report["delivery"]["unfinished"] and any(
