@@ -19,25 +19,14 @@ const CAUSES = new Map<string, Token>([
 
 const LAYERS = new Map<string, Token>([
   ['publications', 'pub'],
-  ['hood', 'neighbours'],
-  ['neighbourhood', 'neighbours'],
-  ['tree', 'tree'],
-  ['overlay', 'tree'],
-  ['ring', 'ring'],
-  ['pubsub', 'sub'],
-  ['routes', 'sub'],
+  ['overlay', 'spreading'],
+  ['underlay', 'left'],
 ])
-
-/** The colours of other layers, such as those of plug-ins. */
-const SPARE: readonly Token[] = ['spreading', 'loss', 'left', 'collision', 'unexplained', 'ghost']
 
 export const causeColor = (cause: string): Token => CAUSES.get(cause) ?? 'unexplained'
 
-/** Returns the colours of layers that are shown together. Layers without a colour of their own take turns at the spare ones. */
-export function layerColors(layers: readonly string[]): Token[] {
-  let spare = 0
-  return layers.map((layer) => LAYERS.get(layer) ?? SPARE[spare++ % SPARE.length]!)
-}
+export const layerColors = (layers: readonly string[]): Token[] =>
+  layers.map((layer) => LAYERS.get(layer) ?? causeColor(layer))
 
 /** Returns black or white, whichever is more legible on this colour. The contrast is at least 4.5 : 1. */
 export const textOn = (color: string): string => (luminance(color) > 0.179 ? '#000' : '#fff')
