@@ -37,6 +37,8 @@ from engine.networks.builtin import CatalogueEntry
 from engine.radios.registry import Models
 from engine.run.code import types as code_types
 from engine.run.measure import live_metric_types
+from engine.run.measure.causes.kinds import CAUSES
+from engine.run.measure.costs import LAYERS
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario import field_titles as field_titles_module
@@ -290,7 +292,9 @@ def generate() -> dict[Path, str]:
         name: x.stored.describe() | {"successor": x.successor, "of_routes": x.of_routes}
         for name, x in REMOVED.items()
     }
+    accounts = {"causes": {name: cause._asdict() for name, cause in CAUSES.items()}, "layers": LAYERS}
     return {
+        WIRE / "accounts.gen.ts": declarations_ts("engine/run/measure", "ACCOUNTS", accounts),
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": commands_ts(),
