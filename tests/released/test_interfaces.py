@@ -134,6 +134,9 @@ def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
         assert flooding["healings"][1]["expected"] > old["healings"][1].pop("expected")
         # The main run has no judge, and one more of its deliveries was in flight at the fault.
         then["values"]["runs"][name.split("/")[1]]["healings"][1]["expected"] = 2
+        # The deliveries in flight at the fault no longer count for the start-up.
+        then["values"]["runs"][name.split("/")[1]]["healings"][0]["expected"] -= 1
+        old["healings"][0]["expected"] -= 2
     for count in WITHOUT_RETRIES.get(name, ()):
         assert now[count] > then["values"][count]
         then = then | {"values": without(then["values"], count)}

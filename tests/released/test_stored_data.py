@@ -83,6 +83,12 @@ def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_change
         results = deepcopy(results)
         too_low = results["radio_budget"]["nodes"].pop("channel_utilisation")
         assert all(map(gt, report["radio_budget"]["nodes"]["channel_utilisation"], too_low))
+    if (version, name) == ("2.4.0", "roles"):
+        # A delivery to the node that fails is in flight then, so it belongs to the fault. See corrected/README.md.
+        results = deepcopy(results)
+        for episode, change in zip(results["stabilisation"]["faults"], (-1, 1, 0), strict=True):
+            episode["expected"] += change
+            episode["missed"] += change
     if keeps_digest(version, name):
         assert within(as_recorded(version, report), results) == results
 
