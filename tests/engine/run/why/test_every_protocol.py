@@ -26,7 +26,7 @@ def test_the_first_and_the_last_miss_get_an_answer(protocol):
     workload = {"publishers": 3, "subscribers": 3, "subscribe_s": 6, "start_s": 10, "end_s": 20}
     document = stormy(protocol, 8, 3, workload, 0.2)
     # MPL makes up for all other faults.
-    document["events"] += [subscribe("1"), publish("0", 19), {"t": 19.0001, "do": "fail-node", "node": "1"}]
+    document["events"] += [subscribe("2"), publish("0", 19), {"t": 19.0001, "do": "fail-node", "node": "2"}]
     run = play(document, 22, judged=False)
     lacking = [(p, v) for p in run.publications for v in sorted(p.missing())]
     for p, v in (lacking[0], lacking[-1]):
