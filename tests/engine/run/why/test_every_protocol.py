@@ -24,10 +24,8 @@ def stormy(protocol, n, degree, workload, loss):
 @pytest.mark.parametrize("protocol", [x for x, spec in PROTOCOLS.items() if "publish" in spec.services])
 def test_the_first_and_the_last_miss_get_an_answer(protocol):
     workload = {"publishers": 3, "subscribers": 3, "subscribe_s": 6, "start_s": 10, "end_s": 20}
-    document = stormy(protocol, 8, 3, workload, 0.2)
-    # MPL makes up for all other faults.
-    document["events"] += [subscribe("2"), publish("0", 19), {"t": 19.0001, "do": "fail-node", "node": "2"}]
-    run = play(document, 22, judged=False)
+    loss = 0.8 if protocol == "mpl" else 0.2  # MPL makes up for ordinary losses
+    run = play(stormy(protocol, 8, 3, workload, loss), 22, judged=False)
     lacking = [(p, v) for p in run.publications for v in sorted(p.missing())]
     for p, v in (lacking[0], lacking[-1]):
         cause = as_json_data(why(again(run), p, run.now, subscriber=v))["cause"]
