@@ -22,6 +22,7 @@ FAMILIES = {
     "layer": (["LAYER"], "layer"),
     "message": (["MESSAGE"], "one type of message"),
     "reason": (["REASON"], "for one reason"),
+    "cause": (["CAUSE"], "of one cause"),
     "cost": (["MESSAGE.PART"], "the travel of one type of message"),
     "nodes": (["mean", "most"], "the average and the fullest node"),
     "purpose": (["subscriptions", "structure"], "subscriptions, and for structures such as trees"),

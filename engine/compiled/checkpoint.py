@@ -5,11 +5,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from engine.compiled.kernel import NEED_WORDS, WORDS
+from engine.compiled.kernel import MOMENT_OF, NEED_WORDS, NOTING, WORDS
 from engine.compiled.simulator import CompiledSimulator
 from engine.core.message_copy import MessageCopy
 
-LEFT_OUT = {"trace", "traced", "watched", "steps", "offset", "streams", "ratio_guide"}
+LEFT_OUT = {"trace", "traced", "watched", "notes", "scopes", "steps", "offset", "streams", "ratio_guide"}
 """Arrays that only serve a reader or a single call, or follow from network and seed."""
 _BLOCK_BYTES = 65_536
 
@@ -39,6 +39,7 @@ def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
     # `save` has cut the digest's buffer `words` to its used part, so give it free room again.
     room = max(len(sim.net.words) - len(arrays["words"]), arrays["k"][NEED_WORDS])
     arrays["words"] = np.pad(arrays["words"], (0, room))
+    arrays["k"][NOTING : MOMENT_OF + 1] = 0  # the notes belong to their reader
     sim.net, sim.structure_valid = sim.net._replace(**arrays), False
     copies = [MessageCopy.from_plain(sim.spec, copy) for copy in saved["delayed"]]
     sim.set_delayed(copies, saved["delayed_publications"])

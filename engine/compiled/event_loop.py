@@ -35,6 +35,7 @@ from engine.compiled.kernel import (
     HEAD,
     IN_STEP,
     IS_HEAP,
+    JUDGE_ONLY,
     L_BACK,
     L_NODE,
     L_SLOT,
@@ -256,7 +257,7 @@ def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
 def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
     """Add node w to the receivers of a frame, or record a drop if `reason` is not NONE. Returns the number of receivers.
 
-    `frame` is (sequence number, sender, kind), `slot` is w's slot for the sender, and `count` is the number so far.
+    `frame` is as for `record_drop`, `slot` is w's slot for the sender, and `count` is the number so far.
     """
     if reason != NONE:
         record_drop(net, frame, w, reason)
@@ -287,7 +288,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
     # OBSERVE says whether events are added to the digest of the run.
     if k[OBSERVE] == 1:
         add_word(net, row[F_SEQ])
-    count, frame = np.int64(0), (row[F_SEQ], v, kind)
+    count, frame = np.int64(0), (row[F_SEQ], v, kind, row[F_PUBLICATION])
     if FAR and j < NONE:  # a frame between a client and its router uses no radio link
         # Count one event instead of one for each link, and skip the loop over the links.
         k[EVENTS] += 1 - last + first
@@ -322,7 +323,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
     if len(net.link) > CACHED_LINKS and (not FAR or j == NONE):
         prefetch_frames(st, net)
     k[HANDLING] = 1
-    begin_handling(net, count, frame, row[F_PUBLICATION], row[F_HOPS])
+    begin_handling(net, count, frame, row[F_HOPS])
 
 
 @not_inlined
@@ -391,6 +392,9 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     """
     st, net, truth = reference(state), reference(arrays), reference(known)
     k = net.k
+    if k[JUDGE_ONLY] == 1:
+        take_sample(st, net, truth, until)
+        return DONE
     if is_step_due(net):
         if nearly_full(net):
             return FULL

@@ -297,7 +297,9 @@ def report_loss(net: Any, x: int) -> None:
         add_word(net, row[M_SEQ])
     for e in range(net.offset[v], net.offset[v + 1]):
         if is_addressed(net, e, v, j):
-            record_drop(net, (row[M_SEQ], v, row[M_KIND]), net.link[e][L_NODE], row[M_REASON])
+            record_drop(
+                net, (row[M_SEQ], v, row[M_KIND], row[M_PUBLICATION]), net.link[e][L_NODE], row[M_REASON]
+            )
     if j != NONE:
         return_frame(net, x, j)
 
@@ -490,8 +492,8 @@ def end_flight(st: Any, net: Any, x: int) -> None:
                 add_word(net, seq)
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, back):
             reason = FILTERED
-        count = record_outcome(net, (seq, v, kind), w, link[L_SLOT], reason, count)
+        count = record_outcome(net, (seq, v, kind, frame[M_PUBLICATION]), w, link[L_SLOT], reason, count)
         if delayed and reason != NONE and reason != FILTERED:
             return_frame(net, place, j)
-    begin_handling(net, count, (seq, v, kind), frame[M_PUBLICATION], frame[M_HOPS])
+    begin_handling(net, count, (seq, v, kind, frame[M_PUBLICATION]), frame[M_HOPS])
     finish_transmission(net, place, first, t, heard)

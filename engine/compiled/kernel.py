@@ -25,6 +25,7 @@ from engine.core.rng import GOLD, UNIT
 from engine.core.steps import AHEAD, APPLIED, LOOK
 from engine.core.trace import COMMAND, DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 from engine.core.underlay import access_works
+from engine.core.witness import LOST_ON_THE_WAY
 
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
@@ -41,6 +42,7 @@ FIELDS = (
     *("traffic", "radio_s", "by_kind", "sizes"),  # see engine.core.medium.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
+    *("notes", "scopes"),  # see engine.compiled.notes
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
     *("copies", "last_copy"),  # see `note_copy`
     # Logs: a row a first delivery, a frame with a publication.
@@ -61,12 +63,23 @@ EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
 CHANNELS = 44  # how many channels the state has room for
 STEPS, STEPS_BEGUN, STEP_EVENTS = range(45, 48)  # the rows of `steps` in use, and the fields of `Played`
 IN_STEP = 48  # whether the latest step that has begun is not over; the budget does not apply then
-NUMBERS = 49
+# Whether notes are written, their number, and the number beyond which the loop returns to Python. A limit of NONE asks
+# for the moment before the publication MOMENT_OF, or with 0, before a reception.
+NOTING, NOTED, NOTE_LIMIT, MOMENT_OF = range(49, 53)
+JUDGE_ONLY = 53  # whether the loop only takes a sample, which it can also do in the middle of an event
+NUMBERS = 54
+
+N_TIME, NOTE = 3, 8  # the column of the time in `notes`, and the number of columns
+OUTCOME, TARGET = -1, -2  # in place of the kind of message in a note
+# Of `scopes`, one row a kind of message: its role, the places of two `scope_fields`, and whether its list has targets.
+SCOPE_ROLE, SCOPE_FIELDS, SCOPE_LIST = 0, 1, 3
+CARRIES, SUBSCRIBES = range(2)  # roles: it carries a publication, or it is about subscriptions
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
 RECORD = 8  # numbers of a record in `trace`, without its message
 
 NOW, DELAY, INVERSE, SAMPLE_S = range(4)  # of clock; INVERSE: buckets a second
+NEXT_MOMENT_S, LOST_SUBSCRIPTION_S = range(4, 6)  # of clock, for notes
 F_SEQ, F_NODE, F_SLOT, F_KIND, F_PUBLICATION, F_HOPS, F_LIST, F_SIZE, F_FIELDS = range(9)  # of a frame's row
 D_TIME, D_SEQ = range(2)  # of `due`, one row an entry: when, and its sequence number (exact up to 2^53)
 H_ENTRY = (
@@ -169,6 +182,8 @@ def nearly_full(net: Any) -> bool:
         return True
     if k[SENDS] + k[NEED_FRAMES] > len(net.sends_t) or 2 * k[TRACE_END] > len(net.trace):
         return True
+    if k[NOTED] > k[NOTE_LIMIT]:
+        return True
     # `lists` is a ring buffer, and needs one contiguous free block.
     if k[TAIL] == k[HEAD]:
         return k[NEED_LIST] > k[LIST_ROOM]
@@ -233,9 +248,9 @@ def trace_send(net: Any, f: int) -> None:
 def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
     """Trace that node w receives a frame, or drops it if `reason` is not NONE, provided that the trace settings ask for it.
 
-    `frame` is (sequence number, sender, kind of message).
+    `frame` is (sequence number, sender, kind of message, publication or 0).
     """
-    seq, v, kind = frame
+    seq, v, kind, _ = frame
     is_lost_in_transit = reason != NONE and reason != FILTERED
     is_watched = 0 <= w < len(net.watched) and net.watched[w] == 1  # a corrupt message may be for anybody
     # A watched node gets every record. Elsewhere, a brief trace has only the losses of the traced kinds of message.
@@ -243,11 +258,51 @@ def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
         add_record(net, (RECV if reason == NONE else DROP, seq, w, v, kind, reason), np.int64(0))
 
 
+@not_inlined
+def note(net: Any, publication: Int, numbers: Any) -> None:
+    """Append a row to `net.notes`, whose other columns are the time and these six numbers; see `notes.Note`."""
+    if net.k[NOTED] < len(net.notes):
+        row = net.notes[net.k[NOTED]]
+        row[0], row[1], row[2], row[N_TIME] = (
+            publication,
+            numbers[0],
+            numbers[1],
+            bits_of_time(net.clock[NOW]),
+        )
+        for i in range(2, len(numbers)):
+            row[i + 2] = numbers[i]
+        net.k[NOTED] += 1
+
+
+@not_inlined
+def note_frame(net: Any, f: int, to: Int) -> None:
+    """Note that the frame in row f, which carries a publication, is sent to a node, and whom it is for."""
+    row = net.frame[f]
+    scope, publication, seq = net.scopes[row[F_KIND]], row[F_PUBLICATION], row[F_SEQ]
+    a, b = row[F_FIELDS + scope[SCOPE_FIELDS]], row[F_FIELDS + scope[SCOPE_FIELDS + 1]]
+    note(net, publication, (row[F_KIND], seq, row[F_NODE], to, a, b))
+    for i in range(row[F_SIZE] * scope[SCOPE_LIST]):
+        note(net, publication, (np.int64(TARGET), seq, seq, seq, net.lists[row[F_LIST] + i], seq))
+
+
+@not_inlined
+def note_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
+    """Note that node w receives a frame, or drops it if `reason` is not NONE. For `frame`, see `trace_outcome`."""
+    seq, _, kind, publication = frame
+    role = net.scopes[kind][SCOPE_ROLE]
+    if publication > 0 and net.publication_counts[publication][MESSAGES] < KEPT_SENDS:
+        note(net, publication, (np.int64(OUTCOME), seq, w, reason, seq, seq))
+    if role == SUBSCRIBES and reason in LOST_ON_THE_WAY:
+        net.clock[LOST_SUBSCRIPTION_S] = net.clock[NOW]
+    elif role == CARRIES and reason == NONE and net.clock[NOW] > net.clock[NEXT_MOMENT_S]:
+        net.k[NOTE_LIMIT], net.k[MOMENT_OF] = NONE, 0
+
+
 @inlined
 def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
     """Record in the counters, the digest and the trace that node w does not receive a frame, for this reason.
 
-    `frame` is (sequence number, sender, kind of message). The reasons are those of `engine.core.trace`.
+    For `frame`, see `trace_outcome`. The reasons are those of `engine.core.trace`.
     """
     net.dropped[reason] += 1
     if net.k[OBSERVE] == 1:
@@ -256,6 +311,8 @@ def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
         add_word(net, ~reason)
     if net.k[TRACING] != OFF:
         trace_outcome(net, frame, w, np.int64(reason))
+    if net.k[NOTING] == 1:
+        note_outcome(net, frame, np.int64(w), np.int64(reason))
 
 
 # --- frames in flight
@@ -491,17 +548,20 @@ def note_overtaking(net: Any, seq: Int, v: Int, kind: Int, count: Int) -> None:
 
 
 @inlined
-def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: int) -> None:
+def begin_handling(net: Any, count: Int, frame: Any, depth: int) -> None:
     """Make an arrived frame the current frame, and record its reception at the first `count` nodes of `net.receivers`.
 
-    `frame` is (sequence number, sender, kind), and `publication` is the number of the publication in it, or 0. `depth` is
-    its hop count, plus (s + 1) · FOR_ONE if it is meant only for the subscriber s.
+    For `frame`, see `trace_outcome`. `depth` is its hop count, plus (s + 1) · FOR_ONE if it is meant only for the
+    subscriber s.
     """
-    k, hops = net.k, depth & (FOR_ONE - 1)
+    k, hops, publication = net.k, depth & (FOR_ONE - 1), frame[3]
     k[NEXT_RECEIVER], k[RECEIVERS], k[CAUSE], k[PUBLICATION], k[HOPS] = 0, count, frame[0], publication, hops
     if k[TRACING] != OFF:
         for i in range(count):
             trace_outcome(net, frame, net.receivers[i][0], np.int64(NONE))
+    if k[NOTING] == 1 and net.scopes[frame[2]][SCOPE_ROLE] == CARRIES:
+        for i in range(count):
+            note_outcome(net, frame, np.int64(net.receivers[i][0]), np.int64(NONE))
     if len(net.delayed) > 0:
         note_overtaking(net, frame[0], frame[1], frame[2], count)
     if publication > 0:
@@ -543,6 +603,8 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int
             row[4 + a] = net.frame[f][F_FIELDS + a]
         net.sends_t[k[SENDS]] = net.clock[NOW]
         k[SENDS] += 1
+        if k[NOTING] == 1:
+            note_frame(net, f, row[2])
 
 
 @not_inlined
@@ -830,4 +892,6 @@ def begin_step(net: Any) -> None:
     if publication:
         row[E_SIZE + 2] = k[PUBLICATIONS] = publication
         net.received[publication][v] = 1  # the publisher has it after 0 hops
+        if k[NOTING] == 1:
+            k[NOTE_LIMIT], k[MOMENT_OF] = NONE, publication
     push(net, x)

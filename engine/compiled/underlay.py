@@ -13,12 +13,15 @@ from engine.compiled.kernel import (
     L_NODE,
     L_SLOT,
     L_WORKS,
+    NOTING,
+    PUBLICATIONS,
     SEQ,
     TAIL,
     WORKS,
     Int,
     inlined,
     not_inlined,
+    note,
     record_drop,
 )
 from engine.compiled.memory import prefetch, prefetch_row
@@ -264,14 +267,16 @@ def prefetch_hops(net: Any) -> None:
 
 
 @not_inlined
-def start_hop(net: Any, v: Int, kind: Int, w: Int) -> Int:
+def start_hop(net: Any, v: Int, kind: Int, w: Int, publication: Int) -> Int:
     """Return the slot through which v passes a multi-hop message of this kind on towards node w, and count the hop.
 
-    If there is no route, record the message as lost and return NONE.
+    If there is no route, record the message, with its `publication` or 0, as lost and return NONE.
     """
     j = next_slot(net, v, w)
     if j == NONE:
-        record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))
+        record_drop(net, (net.k[SEQ], v, kind, np.int64(0)), w, np.int64(DEAD_LINK))
+        if net.k[NOTING] == 1 and 1 <= publication <= net.k[PUBLICATIONS]:
+            note(net, publication, (np.int64(kind), np.int64(NONE), np.int64(v), w, w, w))
     else:
         net.counts[kind] -= 1  # it is still the same message
         net.travel[kind][HOPS if j >= 0 else ACCESS] += 1

@@ -27,7 +27,7 @@ class Port:
         """Send to all radio neighbours."""
         self.unicast(v, -1, m)
 
-    def unicast(self, v: int, j: int, m: Any) -> None:
+    def unicast(self, v: int, j: int, m: Any) -> None:  # noqa: C901 - it runs for every frame
         """Send message m from node v to its neighbour slot j: count it, add it to the digest and trace, and transmit it.
 
         The slot -1 means a broadcast, and lower slots mean the link between a client and its router.
@@ -69,6 +69,8 @@ class Port:
             if sim.traced[kind]:
                 to = sim.peers[v][j] if j >= 0 else access_slot(j)  # of a broadcast: -1
                 sim.trace.append((SEND, sim.now, seq, sim.cause, v, to, kind, m))
+                if sim.witness is not None:
+                    sim.witness.sent(seq, v, to, kind, m)
         sim.transmit((sim.now + sim.delay_s, seq, v, j, kind, m))
 
     def _count_access(self, v: int, w: int, kind: int, m: Any, row: int, size: int) -> None:
@@ -95,6 +97,8 @@ class Port:
         # -1 means that there is no route. Lower slots are links between a client and its router.
         if j == -1:
             sim.record_drop(sim.now, sim.seq, v, kind, m.to, DEAD_LINK)
+            if sim.witness is not None:
+                sim.witness.sent(-1, v, m.to, kind, m)
             return
         self.unicast(v, j, m)
         sim.counts[kind] -= 1  # it is still the same message

@@ -24,6 +24,7 @@ from engine.core.own_metrics import new_totals
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, RECV, RECV_ALL, Digest, Record
 from engine.core.underlay import Underlay
+from engine.core.witness import Witness
 from engine.interpreted.event_queue import Event, EventQueue
 from engine.interpreted.held_copies import HeldCopies
 
@@ -103,6 +104,7 @@ class SimulatorState:
         self.on_record: Callable[[Record], None] | None = None  # sees what `record` gets
         # This gets the node, the publication's number and the reason whenever a class calls `self.withhold`.
         self.on_withheld: Callable[[int, int, str], None] | None = None
+        self.witness: Witness | None = None
         self.traced = [False] * len(spec.messages)
         self.traces_for_log = False  # whether only the delivery log reads the trace
         self.receivers: list[list[tuple[int, int]]] = [[] for _ in peers]
@@ -183,6 +185,8 @@ class SimulatorState:
         if self.observing:
             # `~reason` is negative, which distinguishes a drop from the node numbers of receptions in the digest.
             self.digest.words += (w, ~reason)
+        if self.witness is not None:
+            self.witness.dropped(seq, kind, w, reason)
         if self.traced[kind]:
             self.trace.append((DROP, t, seq, w, v, kind, reason))
 
@@ -190,6 +194,8 @@ class SimulatorState:
         self, t: float, seq: int, v: int, kind: int, receivers: list[tuple[int, int]]
     ) -> None:
         """Trace that these (node, slot) pairs receive a frame of v."""
+        if self.witness is not None:
+            self.witness.received(seq, kind, receivers)
         if self.traces_for_log:
             # `update_receivers` replaces its lists and never changes them, so the record can share a list.
             nodes = self.receiver_nodes[v] if receivers is self.receivers[v] else [w for w, _ in receivers]

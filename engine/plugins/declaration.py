@@ -210,6 +210,9 @@ def _message_types(spec: ProtocolSpec) -> Iterator[Mistake]:
                 f"{message.shape!r} is not a message shape", f"Use {', '.join(SHAPES)}", message.shape
             )
         hints = field_hints(message.type)
+        if message.targets and message.targets not in hints:
+            remedy = f"Name the field of {message.type.__name__} that holds the subscribers"
+            yield Mistake(f"the targets {message.targets!r} are not a field", remedy, message.targets)
         for name, hint in hints.items():
             if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
                 remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"

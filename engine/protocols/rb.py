@@ -359,7 +359,7 @@ RENDEZVOUS = Layer(
     },
     messages=(
         Message(Pub, "PUB", "publication", "An event on its way to a rendezvous."),
-        Message(Note, "NOTE", "publication", "An event on its way to subscribers."),
+        Message(Note, "NOTE", "publication", "An event on its way to subscribers.", targets="targets"),
         Message(Sub, "SUB", "subscription", "A subscription on its way to a rendezvous."),
     ),
     judge=Judge(everywhere=judge, cached=True, by_filter=True),

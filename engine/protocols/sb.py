@@ -311,7 +311,14 @@ PATHS = Layer(
         Cbr: on_cbr,
     },
     messages=(
-        Message(Cbr, "CBR", "publication", "An event on its way back to subscribers.", shown=("hops",)),
+        Message(
+            Cbr,
+            "CBR",
+            "publication",
+            "An event on its way back to subscribers.",
+            shown=("hops",),
+            targets="targets",
+        ),
         filters.SUB,
         filters.UNSUB,
     ),

@@ -96,6 +96,7 @@ class Agenda:
                 or not self._schedule.shows_successor(event)
                 or (topic := simulation.topics.known_event(event.about)) is None
                 or not simulation.serves(simulation.network.index(event.node))
+                or (simulation.witness is not None and simulation.witness.is_full(publication))
             ):
                 yield Step(min(t, check_s), LOOK)
                 return

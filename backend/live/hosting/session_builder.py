@@ -95,7 +95,7 @@ class SessionBuilder:
         replayed = run is None
         if run is None:
             run = await self.load.build(
-                lambda: Run(load_scenario(stored_scenario(parked)), trace="none", engine="live")
+                lambda: Run(load_scenario(stored_scenario(parked)), trace="none", engine="live", causes=True)
             )
             start.goal = parked.t
         # Tell the viewers if the engine or a plug-in has changed since the session was stored.
@@ -119,6 +119,8 @@ class SessionBuilder:
             log.warning(
                 "the snapshot of session %s is damaged: it will be replayed", parked.id, exc_info=True
             )
+            return None
+        if not run.records_causes:  # a replay records them
             return None
         if run.digest != parked.digest or run.now != parked.t:
             log.warning("the snapshot of session %s is of another moment: it will be replayed", parked.id)

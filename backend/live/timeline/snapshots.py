@@ -151,7 +151,7 @@ class Snapshots:
             return run
         saved = None if snapshot is None else zlib.decompress(snapshot.data)
         judged |= self.engine == "compiled"  # it may leave a snapshot
-        return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
+        return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved, causes=True)
 
     def shortly_before(self, run: Run, t: float) -> Run | None:
         """Return an unjudged run at or before time t, unless it needs over `SHORT_EVENTS` events to catch up with `run`."""
@@ -159,7 +159,7 @@ class Snapshots:
         if run.events - (0 if snapshot is None else snapshot.events) > SHORT_EVENTS:
             return None
         saved = None if snapshot is None else zlib.decompress(snapshot.data)
-        return Run(run.scenario, trace="none", drawn=False, judged=False, saved=saved)
+        return Run(run.scenario, trace="none", drawn=False, judged=False, saved=saved, causes=False)
 
     def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
         """Return a run that is shortly before engine event number `events`, or at it, for the caller to step to that event.
@@ -199,7 +199,7 @@ class Snapshots:
             raise OutsideSubset(title, ["its machine code is not there yet"])
 
         try:
-            return Run(scenario, trace="none", engine="compiled", compiling=refuse)
+            return Run(scenario, trace="none", engine="compiled", compiling=refuse, causes=True)
         except OutsideSubset:
             return None
 

@@ -72,6 +72,10 @@ class Channels:
         """Return the nodes with a subscription that matches this channel or event."""
         return self.subscribers.get(event, set())
 
+    def matches(self, wanted: int, event: int) -> bool:
+        """Return whether a subscription to the channel or filter `wanted` matches this channel or event."""
+        return wanted == event
+
     def filter_name(self, number: int) -> str:
         """Return the display name of a channel or filter."""
         return self.names[number]
@@ -217,6 +221,9 @@ class Contents(Channels):
     def matching(self, event: int) -> set[int]:
         """Return the nodes that subscribe to a filter that matches this event."""
         return set().union(*(self.subscribers.get(f, ()) for f in self._matched_by[event]))
+
+    def matches(self, wanted: int, event: int) -> bool:
+        return wanted in self._matched_by[event]
 
     def filter_name(self, number: int) -> str:
         return in_words(self._filters[number]) if 0 <= number < len(self._filters) else "?"

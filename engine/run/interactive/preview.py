@@ -95,7 +95,7 @@ class Trial:
     @classmethod
     def resume(cls, scenario: Scenario, snapshot: bytes) -> Trial:
         """Copy the run whose `kept` returned this snapshot."""
-        return cls(Run(scenario, drawn=False, judged=False, saved=snapshot))
+        return cls(Run(scenario, drawn=False, judged=False, saved=snapshot, causes=False))
 
     def simulate(self, commands: Sequence[Document]) -> Iterator[None]:
         """Give the commands, of which the last publishes, and follow that publication. Raises ScenarioError.

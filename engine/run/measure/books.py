@@ -83,6 +83,8 @@ class Books:
             if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         continued, self._stopped, self._held = _continued(run, most_events)
+        # Only the copy has the evidence of what happened after the end.
+        self.continued = continued if run.records_causes and continued is not run else None
         # Count the requests that failed nodes have ignored since the warm-up.
         ignored_earlier = (run.warmup_reading or {}).get("ignored_requests", 0)
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
@@ -327,7 +329,7 @@ def _with_room_for_load(run: RunState) -> RunState | None:
         "protocol": choice.model_copy(update={"params": {**choice.params, **kept}}),
     }
     try:
-        again = run.rerun(scenario.model_copy(update=longer))
+        again = run.rerun(scenario.model_copy(update=longer), causes=run.records_causes)
     except ScenarioError:  # too many commands, or too little memory
         return None
     return again if again.digest == run.digest else None

@@ -12,6 +12,8 @@ from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.networks.steiner import MOST_NODES, MOST_SUBSCRIBERS, Optimum
 from engine.run.measure.books import Books, books_of
+from engine.run.measure.causes.kinds import CAUSES
+from engine.run.measure.causes.misses import Misses, causes_now, causes_of, count_causes
 from engine.run.measure.comparability import (
     BOARD,
     CHEAP_SENDING,
@@ -86,6 +88,16 @@ class Results:
     def tallies(self) -> dict[str, Any]:
         """Sums over the publications; None where a sum is unknown."""
         return self.books.sums(self.published)
+
+    @cached_property
+    def causes(self) -> Misses | None:
+        """The causes of the misses of `published`, or None for a testbed of real processes."""
+        if self.run.simulation.is_real:
+            return None
+        if self._given_books is not None and self.run.records_causes:
+            return causes_now(self.books.continued or self.run, self.published)
+        numbers = {p.number for p in self.published}
+        return {pair: cause for pair, cause in causes_of(self.run).items() if pair[0] in numbers}
 
     @cached_property
     def optima(self) -> list[Optimum | None]:
@@ -168,6 +180,7 @@ class Metric(NamedTuple):
         "layer",
         "message",
         "reason",
+        "cause",
         "cost",
         "nodes",
         "purpose",
@@ -217,6 +230,7 @@ class Metric(NamedTuple):
             "counter": spec.own_names(Count),
             "observed": spec.own_names(Mean),
             "reason": list(REASONS),
+            "cause": list(CAUSES),
             "cost": [f"{name}.{part}" for name in sent for part in PARTS] if spec.by_content else [],
             "nodes": ["mean", "most"] if spec.name_of(Role.RECORDS) else [],
             "purpose": list(PURPOSES),
@@ -622,6 +636,12 @@ METRICS = (
         "missed", "missed deliveries", "Outcome", "less", _tally("missed"),
         help="Expected deliveries for which no copy of the publication is left.", covers="publications",
         moment="missed", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
+    ),
+    Metric(
+        "missed_by", "missed deliveries ({})", "Outcome", "less",
+        lambda r: dict.fromkeys(CAUSES) if r.causes is None else count_causes(r.causes), family="cause", on_request=True,
+        help="The missed deliveries by the obstacle at which their publication stopped. They add up to all misses.",
+        covers="publications", moment="missed", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
     ),
     Metric(
         "on_its_way", "deliveries still on their way", "Outcome", "less", _tally("on_its_way"),

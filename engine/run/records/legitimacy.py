@@ -30,6 +30,7 @@ class Legitimacy:
         self.layers = [layer.name for layer in spec.judged]
         self.wrong = [0] * len(self.layers)
         self.bits: list[int] = []
+        self._bits: list[int] = []  # a reader may put back the `bits` of an earlier sample
         self.truth: Any = None
         self.good_links: Sequence[Sequence[int]] | None = None  # as in `Truth`; the simulation sets it
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
@@ -55,11 +56,6 @@ class Legitimacy:
     def network_changed(self) -> None:
         """Discard the ground truth, because a node or link has failed, recovered or been added."""
         self.truth = None
-
-    def restore_bits(self, bits: list[int]) -> None:
-        """Show the result of an earlier sample until the next sample, which then judges all nodes again."""
-        if bits != self.bits:
-            self.bits, self.truth = bits, None
 
     def look(self, st: Any, peers: list[list[int]], works: Sequence[Sequence[int]], alive: list[bool]) -> Any:
         """Return the ground truth (the correct trees and partitions, and what each judge adds), cached until a change.
@@ -95,7 +91,7 @@ class Legitimacy:
         self._update(st)
         # `look` empties `_counts` when it recomputes the ground truth. Every node must then be judged again.
         if not self._counts:
-            self.bits = [0] * st.env.n
+            self._bits = [0] * st.env.n
             self._counts = [[0] * st.env.n for _ in self.layers]
             for rows in self._rows:
                 rows.forget()
@@ -111,9 +107,14 @@ class Legitimacy:
             for v in changed:
                 counts[v] = python_number(counts[v]) * alive[v]
                 # Bit k says whether node v has a wrong variable in layer k.
-                self.bits[v] = self.bits[v] & ~(1 << k) | (counts[v] > 0) << k
+                self._bits[v] = self._bits[v] & ~(1 << k) | (counts[v] > 0) << k
             self.wrong[k] = sum(counts)
+        self.show_latest()
         return self.wrong
+
+    def show_latest(self) -> None:
+        """Set `bits` to the result of the latest call of `judge`."""
+        self.bits = self._bits.copy()
 
     def _count_again(self, k: int, st: Any, changed: Collection[int]) -> list[int]:
         """Return each node's count of wrong variables in layer k, after the rows of the nodes `changed` have changed.

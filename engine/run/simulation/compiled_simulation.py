@@ -1,6 +1,7 @@
 """Implements the Simulation interface on the compiled engine."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
+from functools import partial
 from itertools import pairwise
 from math import inf
 from typing import Any
@@ -44,11 +45,11 @@ class CompiledSimulation(Simulation):
         ] = {}  # cached as lists until the state changes
         self.power_on()
         # The judges, which count the wrong variables of each layer, run in compiled code if they can be compiled too.
-        self._counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
+        self.counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
             self.legitimacy.layers, sample_s
         )
         self.sim.by_use, self.sim.good = self.by_use, self.good
-        if self._counts_compiled:
+        if self.counts_compiled:
             self.sim.legitimate_structure()  # compiles it now
         self._logged_deliveries = self._logged_events = 0  # of the engine's own logs
         self._part, self._part_of = list[int](), (-1, -1)  # cached partitions, and their network version
@@ -63,7 +64,7 @@ class CompiledSimulation(Simulation):
 
         It cannot if the ground truth depends on the links that the nodes choose, which may change with every sample.
         """
-        return self._counts_compiled and not self.sim.follows_nodes
+        return self.counts_compiled and not self.sim.follows_nodes
 
     # --- simulating
 
@@ -99,7 +100,7 @@ class CompiledSimulation(Simulation):
     def judged(self) -> tuple[int, ...]:
         """Count the wrong variables of each layer now, with compiled judges if possible and in Python otherwise."""
         self.changes += self.sim.follows_nodes  # the links in use may have changed
-        if self._counts_compiled:
+        if self.counts_compiled:
             wrong = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
             return wrong
@@ -109,6 +110,7 @@ class CompiledSimulation(Simulation):
             state = self._state.state()
             self._wrong = tuple(self.legitimacy.judge(state, sim.peers, counted_links, sim.alive))
             self._judged_truth = self.legitimacy.truth
+        self.legitimacy.show_latest()
         return self._wrong
 
     def links_in_use(self) -> list[list[int]]:
@@ -146,7 +148,7 @@ class CompiledSimulation(Simulation):
     def reshape(self, change: Callable[[Simulator], object]) -> None:
         """Apply `change` to an interpreted copy of the engine, and convert the result back."""
         self._overlays.clear()
-        convert.reshape(self.sim, change)
+        convert.reshape(self.sim, partial(self.witness.listening, change) if self.witness else change)
 
     # --- reading the state
 
@@ -179,7 +181,7 @@ class CompiledSimulation(Simulation):
 
     def wrong_at(self, v: int) -> dict[str, int]:
         """Count node v's wrong variables in each judged layer."""
-        if not self._counts_compiled:
+        if not self.counts_compiled:
             return super().wrong_at(v)
         self.sim.count_wrong()
         counts = self.sim.net.wrong[:, v] * self.sim.alive[v]
@@ -187,7 +189,7 @@ class CompiledSimulation(Simulation):
 
     def wrong_entries(self, layer: Layer, v: int, c: int, entries: Sequence[int]) -> list[bool]:
         """Return for each of these entries of node v's routing table whether it is wrong for channel c."""
-        if not self._counts_compiled or layer.judge is None or layer.judge.entry is None:
+        if not self.counts_compiled or layer.judge is None or layer.judge.entry is None:
             return super().wrong_entries(layer, v, c, entries)
         state, truth = self.state(), lazy(self.sim.truth)
         return [layer.judge.entry(state, truth, v, c, i) for i in entries]
@@ -216,6 +218,16 @@ class CompiledSimulation(Simulation):
         states = both_alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
         return bytes(states.astype(np.uint8))
 
+    def update_log(self, numbers: Collection[int]) -> None:
+        """Log the first deliveries since the last call, and update the times and messages of only these publications."""
+        sim, published = self.sim, self.deliveries.all
+        for number, v, hops, t in sim.first_deliveries(self._logged_deliveries):
+            self.deliveries.note_first(published[number - 1], v, t, hops)
+        self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
+        for p in (published[number - 1] for number in numbers):
+            p.messages = sim.net.publication_counts.item(p.number, kernel.MESSAGES)
+            p.last = sim.net.publication_t.item(p.number) or p.t
+
     def delivery_log(self) -> DeliveryLog:
         """Update the delivery log from the compiled engine's arrays, and return it."""
         sim, published = self.sim, self.deliveries.all
@@ -227,10 +239,7 @@ class CompiledSimulation(Simulation):
                 p.last = last or p.t
                 if self.spec.counts_routed:
                     p.routed = sim.routed(p.number)
-        # Add the first deliveries that the engine has logged since the last call.
-        for number, v, hops, t in sim.first_deliveries(self._logged_deliveries):
-            self.deliveries.note_first(published[number - 1], v, t, hops)
-        self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
+        self.update_log(())
         return self.deliveries
 
     def list_sends(self, publications: Sequence[Publication]) -> None:

@@ -4,10 +4,11 @@ from abc import abstractmethod
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from functools import lru_cache, partial
 from itertools import chain
 from operator import attrgetter
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Layer, Overflows, Role, TooSmall
 from engine.core.engine import Engine
@@ -45,12 +46,24 @@ class Trees(NamedTuple):
     dist: list[int]
 
 
+class CommandWitness(Protocol):
+    """The methods of `engine.run.simulation.witness.Witness` that commands call."""
+
+    def is_full(self, number: int) -> bool: ...
+    def publishing(self, number: int) -> None: ...
+    def subscribing(self, v: int, topic: int, on: bool) -> None: ...
+    def switching(self, v: int) -> AbstractContextManager[None]: ...
+    def listening(self, change: Callable[[Simulator], object], sim: Simulator) -> None: ...
+
+
 class Simulation(Environment):
     """An Environment that also tracks legitimacy and deliveries. Each engine has a subclass that reads its state."""
 
     compiled = False
     is_real = False
     """Whether the nodes are real processes, which cannot be copied."""
+    witness: CommandWitness | None = None
+    """Records the evidence for the causes of missed deliveries, if the run asks for them."""
 
     def __init__(self, model: Model, sim: Engine) -> None:
         super().__init__(model, sim)
@@ -264,10 +277,25 @@ class Simulation(Environment):
             t, v, topic, data, expected, others - expected, len(self.deliveries.all) + 1
         )
         entry.is_by_subscriber = v in subscribers
+        if self.witness is not None:
+            self.witness.publishing(entry.number)
         if entry.out_of_reach:
             entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
         if self.deliveries.keeps_links:
             entry.links = self._links_in_range()
+
+    def subscribe(self, v: int, topic: int, on: bool) -> None:
+        if self.witness is not None:
+            self.witness.subscribing(v, topic, on)
+        super().subscribe(v, topic, on)
+
+    def fail_node(self, v: int) -> None:
+        with self.witness.switching(v) if self.witness else nullcontext():
+            super().fail_node(v)
+
+    def restore_node(self, v: int) -> None:
+        with self.witness.switching(v) if self.witness else nullcontext():
+            super().restore_node(v)
 
     def _part_in_range(self) -> list[int]:
         """Return `part` as if every client were in its router's range, because its deliveries remain expected."""

@@ -1,0 +1,63 @@
+"""Lets the compiled engine note the frames of publications, and pause at the moments that a reader wants to see.
+
+The kernel writes a row of `net.notes` for each frame, further target and outcome (see `kernel.note`). Python decodes only
+the rows of the publications that it asks for, because decoding takes longer than simulating.
+"""
+
+from collections.abc import Callable, Collection, Iterator
+from typing import Any
+
+import numpy as np
+
+from engine.compiled import arrays, kernel
+from engine.compiled.codegen import Stack
+from engine.core.declare import NONE
+from engine.core.witness import scope_fields
+
+type Note = tuple[int, int, int, float, int, int, int, int]
+"""Publication, kind of message or OUTCOME or TARGET, sequence number, time, node, receiver or reason, and two values."""
+
+
+class Notes:
+    """The notes of one engine. `on_moment` gets the number of the publication that is about to be made, or else 0."""
+
+    def __init__(self, stack: Stack, on_moment: Callable[[int], float], next_moment_s: float) -> None:
+        self._on_moment, self._next_moment_s = on_moment, next_moment_s
+        self._limit = 0
+        self._scopes = np.full((len(stack.kinds), kernel.SCOPE_LIST + 1), NONE, np.int64)
+        for kind, message in enumerate(stack.spec.messages):
+            names, row = scope_fields(message), self._scopes[kind]
+            if message.shape == "subscription":
+                row[kernel.SCOPE_ROLE] = kernel.SUBSCRIBES
+            elif message.shape == "publication" and "publication" in stack.fields[kind]:
+                row[kernel.SCOPE_ROLE] = kernel.CARRIES
+                places = [stack.fields[kind].index(name) for name in names if name != stack.lists[kind]]
+                row[kernel.SCOPE_FIELDS : kernel.SCOPE_FIELDS + len(places)] = places
+                row[kernel.SCOPE_LIST] = stack.lists[kind] in names
+
+    def prepared(self, net: Any) -> Any:
+        """Return `net` with the settings for notes, and with room for all that two more rules may cause."""
+        k = net.k
+        room = 16 * int(k[kernel.NEED_FRAMES]) + int(k[kernel.NEED_LIST])
+        net = arrays.doubled(net._replace(scopes=self._scopes), ("notes",), int(k[kernel.NOTED]) + 2 * room)
+        k[kernel.NOTING], k[kernel.NOTE_LIMIT] = 1, len(net.notes) - room
+        net.clock[kernel.NEXT_MOMENT_S] = self._next_moment_s
+        self._limit = len(net.notes) - room
+        return net
+
+    def take_moment(self, net: Any) -> None:
+        """Show the reader the moment at which the kernel has paused, and let the kernel go on."""
+        k = net.k
+        k[kernel.NOTE_LIMIT] = self._limit
+        net.clock[kernel.NEXT_MOMENT_S] = self._next_moment_s = self._on_moment(k.item(kernel.MOMENT_OF))
+
+    @staticmethod
+    def take(net: Any, numbers: Collection[int]) -> Iterator[Note]:
+        """Return the notes about these publications in order, and discard all notes."""
+        rows, net.k[kernel.NOTED] = net.notes[: net.k[kernel.NOTED]], 0
+        if not (numbers and len(rows)):
+            return iter(())
+        rows = rows[np.isin(rows[:, 0], list(numbers), kind="table")]
+        columns = rows.T.tolist()
+        columns[kernel.N_TIME] = rows[:, kernel.N_TIME].view(np.float64).tolist()
+        return zip(*columns, strict=True)

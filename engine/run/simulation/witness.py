@@ -1,0 +1,230 @@
+"""Records the evidence for the causes of missed deliveries. It only reads the simulation, so no digest depends on it.
+
+A moment is taken before each publication. Frames may travel for long, on a slow radio or after they have waited, so a
+further moment is taken before a copy is received if the latest moment is older than `GAP_S`.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from itertools import islice
+from math import inf, nextafter
+from operator import attrgetter
+from typing import Any
+
+from engine.core.contents import publications_in
+from engine.core.declare import NONE
+from engine.core.long_row import LongRows
+from engine.core.trace import DEAD_LINK
+from engine.core.witness import LOST_ON_THE_WAY, scope_fields
+from engine.interpreted.simulator import Simulator
+from engine.run.records.deliveries import KEPT_SENDS
+from engine.run.records.evidence import NEVER, Evidence, Frame, Moment, Outcome, Presence, Trail
+from engine.run.records.structure import Part, Structure, declared_parts
+from engine.run.simulation.copies import ANYBODY, find_copies
+from engine.run.simulation.simulation import Simulation
+
+GAP_S = 0.2
+"""The longest time for which a moment stands, before a slow radio stretches it."""
+
+
+class Witness:
+    """Writes the evidence of a simulation on the interpreted engine. `CompiledWitness` does so on the compiled engine."""
+
+    def __init__(self, simulation: Simulation, evidence: Evidence) -> None:
+        spec, time_scale = simulation.spec, simulation.radio.time_scale
+        self.simulation, self.evidence, self.paths = simulation, evidence, declared_parts(spec)
+        self.is_judged = spec.layers[-1].judge is not None
+        # Without a tree or a judge, the links at the publication are all that the causes depend on.
+        has_state = spec.objects is None and (self.is_judged or "tree" in spec.overlays)
+        self.gap_s = GAP_S * time_scale if has_state else inf
+        self._settle_s = spec.promised.settle_s * time_scale if spec.stabilises else NEVER
+        self._holds_copies = spec.holds_only_to_send or not spec.overlays.keys().isdisjoint(
+            ("queue", "store")
+        )
+        self.kinds = simulation.deliveries.kinds  # of the messages that carry publications
+        self._scopes = {k: scope_fields(spec.messages[k]) for k in self.kinds}
+        self._receivers: tuple[list[list[int]], list[list[bool]]] = [], []  # with the part `works` for them
+        self._looked_s = -inf
+
+    def start(self) -> None:
+        """Ask the engine for its frames."""
+        self.simulation.readable().witness = self
+
+    def collect(self) -> None:
+        """Bring the trails up to date, and discard those of the publications that nobody misses."""
+        self.evidence.close_complete(self.simulation.deliveries.all)
+
+    def is_full(self, number: int) -> bool:
+        """Return whether the evidence must be settled before this publication is made.
+
+        That depends only on the scenario, so that no cause depends on the engine, or on when the run was read.
+        """
+        batch = max(8, min(64, 4096 // self.simulation.sim.n))
+        return number % batch == 0
+
+    # --- frames
+
+    def sent(self, seq: int, v: int, to: int, kind: int, m: Any) -> None:
+        if (names := self._scopes.get(kind)) is None:
+            return
+        evidence, now = self.evidence, self.simulation.sim.now
+        scope = [getattr(m, name) for name in names if seq != NONE]
+        outcomes: list[Outcome] = [(now, to, DEAD_LINK)] if seq == NONE else []
+        is_list = scope and isinstance(scope[0], tuple)
+        frame: Frame = seq, now, v, to, kind, scope[0] if is_list else scope, outcomes
+        for number in publications_in(m):
+            if (trail := evidence.trails.get(number)) and len(trail.frames) < KEPT_SENDS:
+                trail.frames.append(frame)
+                evidence.outcomes[seq] = outcomes, trail.frames
+
+    def received(self, seq: int, kind: int, receivers: list[tuple[int, int]]) -> None:
+        evidence, now = self.evidence, self.simulation.sim.now
+        if (known := evidence.outcomes.get(seq)) and len(known[1]) < KEPT_SENDS:
+            known[0].extend([(now, w, NONE) for w, _ in receivers])
+        if receivers and kind in self._scopes and now > self.next_moment_s:
+            self.take_moment()
+
+    def dropped(self, seq: int, kind: int, w: int, reason: int) -> None:
+        if known := self.evidence.outcomes.get(seq):
+            if len(known[1]) < KEPT_SENDS:
+                known[0].append((self.simulation.sim.now, w, reason))
+        elif reason in LOST_ON_THE_WAY and self.simulation.spec.messages[kind].shape == "subscription":
+            self.lose_subscription(self.simulation.sim.now)
+
+    def listening(self, change: Callable[[Simulator], object], sim: Simulator) -> None:
+        """Apply a change to an interpreted copy of the engine, and hear of the frames that it drops."""
+        self.collect()
+        sim.witness = self
+        change(sim)
+
+    def lose_subscription(self, t: float) -> None:
+        """Note that a message about subscriptions was lost at time t, so no earlier subscription counts as spreading."""
+        self.evidence.calm_s = max(self.evidence.calm_s, nextafter(t, inf))
+
+    # --- commands
+
+    def publishing(self, number: int) -> None:
+        """Begin the trail of the publication that a command makes now."""
+        self.take_moment(number)
+
+    def fault(self) -> None:
+        """Note that a command has disturbed the network."""
+        self.evidence.faulty_until_s = min(self.simulation.sim.now + self._settle_s, NEVER)
+
+    def subscribing(self, v: int, topic: int, on: bool) -> None:
+        """Note that node v is about to subscribe or unsubscribe."""
+        evidence, now = self.evidence, self.simulation.sim.now
+        # What has happened so far must not count as a disturbance of this subscription.
+        if self.is_judged and self._looked_s < now:
+            self._looked_s = now
+            self._look(judge=now < evidence.faulty_until_s)
+        subscriptions = dict(self._latest(v).subscriptions)
+        if on:
+            subscriptions.setdefault(topic, now)
+        else:
+            subscriptions.pop(topic, None)
+            self._note_held(v)
+        self._note_presence(v, self._latest(v).is_alive, list(subscriptions.items()))
+
+    @contextmanager
+    def switching(self, v: int) -> Iterator[None]:
+        """Note that node v fails or restarts within the block, and which copies are lost with it."""
+        simulation = self.simulation
+        before = self._note_held(v) if simulation.sim.alive[v] else {}
+        yield
+        self._note_presence(v, simulation.sim.alive[v], self._latest(v).subscriptions)
+        after = self._copies() if before else {}
+        for number, addressees in before.items():
+            lost = sorted(addressees - after.get(number, set()))
+            self.evidence.trails[number].crashed += [(simulation.sim.now, s) for s in lost]
+
+    def _copies(self) -> dict[int, set[int]]:
+        """Return whom the copies of the open publications are for, if the protocol's nodes can hold copies."""
+        trails = self.evidence.trails
+        found = find_copies(self.simulation) if self._holds_copies and trails else {}
+        return {number: x.travelling | x.kept for number, x in found.items() if number in trails}
+
+    def _note_held(self, v: int) -> dict[int, set[int]]:
+        """Note the publications that wait for subscriber v, which is leaving. Return `_copies`."""
+        copies, store = self._copies(), self.simulation.spec.overlays.get("store")
+        is_shared = store is not None and "kept_for" not in store
+        for number, addressees in copies.items():
+            if v in addressees or (is_shared and ANYBODY in addressees):
+                self.evidence.trails[number].held.append((self.simulation.sim.now, v))
+        return copies
+
+    def _latest(self, v: int) -> Presence:
+        return self.evidence.presence.get(v, [Presence(0, 0.0, True, [])])[-1]
+
+    def _note_presence(self, v: int, is_alive: bool, subscriptions: Sequence[tuple[int, float]]) -> None:
+        state = Presence(
+            len(self.simulation.deliveries.all), self.simulation.sim.now, is_alive, subscriptions
+        )
+        states = self.evidence.presence.setdefault(v, [])
+        if states and (states[-1][:2] == state[:2] or not self.evidence.trails):
+            states.pop()
+        states.append(state)
+
+    # --- moments
+
+    @property
+    def next_moment_s(self) -> float:
+        """The time after which the reception of a copy needs a new moment."""
+        return self.evidence.moments[-1].t + self.gap_s if self.evidence.moments else inf
+
+    def take_moment(self, number: int = 0) -> None:
+        """Record the network as it is now. With a number, that publication is about to be made."""
+        evidence, now = self.evidence, self.simulation.sim.now
+        structure, wrong = self._look(judge=self.is_judged)
+        moment = Moment(now, structure, wrong, NEVER if now < evidence.faulty_until_s else evidence.calm_s)
+        evidence.moments.append(moment)
+        if number:
+            evidence.trails[number] = Trail(moment)
+
+    def _look(self, *, judge: bool) -> tuple[Structure, frozenset[int]]:
+        """Return the present structure, and with `judge` the nodes that have wrong variables."""
+        evidence, now = self.evidence, self.simulation.sim.now
+        known = evidence.structure.parts if evidence.structure else {}
+        if (changed := self._changed_parts(known)) or evidence.structure is None:
+            evidence.structure = Structure({**known, **changed}, evidence.structure)
+            evidence.calm_s = max(evidence.calm_s, now)
+        wrong = self._wrong_nodes() if judge else frozenset[int]()
+        if judge and not wrong:
+            evidence.calm_s, evidence.faulty_until_s = max(evidence.calm_s, now), 0.0
+        return evidence.structure, wrong
+
+    def _wrong_nodes(self) -> frozenset[int]:
+        """Judge the nodes now. The views still show the result of the latest sample."""
+        legitimacy = self.simulation.legitimacy
+        shown = legitimacy.bits
+        self.simulation.judged()
+        bits, legitimacy.bits = legitimacy.bits, shown
+        return frozenset(v for v, layers in enumerate(bits) if layers)
+
+    def _changed_parts(self, known: Mapping[str, Part]) -> dict[str, Part]:
+        """Return the parts of the present structure that differ from the `known` parts."""
+        sim = self.simulation.readable()
+        fields = {part: attrgetter(path)(sim.st) for part, path in self.paths.items()}
+        if "near" in fields:  # the rows about a node with very many neighbours are long, and mostly unused
+            fields["near"] = [
+                [list(islice(*x)) for x in zip(rows, sizes, strict=True)] if type(rows) is LongRows else rows
+                for rows, sizes in zip(fields["near"], fields["near_size"], strict=True)
+            ]
+        fields["peers"] = sim.peers
+        # `update_receivers` replaces a node's list, so the flags are made again only after a change.
+        if self._receivers[0] != sim.receiver_nodes or not known or known["peers"].rows != sim.peers:
+            rows = zip(sim.peers, map(set, sim.receiver_nodes), strict=True)
+            self._receivers = list(sim.receiver_nodes), [[w in near for w in row] for row, near in rows]
+        fields["works"] = self._receivers[1]
+        old = {name: known[name].rows if known else [] for name in fields}
+        return {name: Part(_copied(x, old[name]).copy) for name, x in fields.items() if x != old[name]}
+
+
+def _copied(field: list[Any], old: list[Any]) -> list[Any]:
+    """Return a copy of a field of all nodes, which shares the rows that are equal to those of the `old` copy."""
+    if not isinstance(field[0], list):
+        return list(field)
+    return [
+        old[v] if v < len(old) and row == old[v] else [x.copy() if isinstance(x, list) else x for x in row]
+        for v, row in enumerate(field)
+    ]
