@@ -12,7 +12,7 @@ from engine.networks.steiner import LINK_BYTES, Optimum, steiner_tree
 from engine.run.records.deliveries import Publication
 from engine.run.state import RunState
 
-MOST_LIVE_LINKS = 10_000
+MOST_LIVE_NODES, MOST_LIVE_LINKS = 2_000, 10_000
 """The largest network on which `optimum_of` answers. The approximation then takes about 0.1 s."""
 
 METRICS_OF_OPTIMA = frozenset(("optimum", "optimum_per_publication", "approximate_optima"))
@@ -47,5 +47,6 @@ def _optimum(p: Publication, links: bytes) -> Optimum | None:
 def used_broadcasts(run: RunState, p: Publication) -> bool:
     """Return whether a node has broadcast the publication so far. It may then need fewer transmissions than its optimum."""
     logged = run.simulation.delivery_log().all[p.number - 1]
-    run.simulation.list_sends([logged])
+    if len(logged.sends) < logged.messages:
+        run.simulation.list_sends([logged])
     return any(to == NONE for _, _, to, _ in logged.sends)

@@ -1,6 +1,7 @@
 """Tests that each publication's optimum uses the links of its own moment, whether they were recorded or are replayed."""
 
 import json
+from functools import partial
 from math import dist
 
 import networkx as nx
@@ -10,7 +11,6 @@ from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
 from engine.run.measure.optimum import optima_of, optimum_of, used_broadcasts
 from engine.run.run import Run
-from engine.scenario.scenario import load_scenario
 from tests.engine.networks.test_steiner import fewest_links
 from tests.engine.support import document_of, play, publish, slow_unless, subscribe
 
@@ -31,11 +31,7 @@ EVENTS = [
 SIZES = [2, 5, 4, 0]
 
 
-def recorded(document, until, **options):
-    run = Run(load_scenario(document), **options)
-    run.simulation.deliveries.keeps_links = True
-    run.advance(until)
-    return run
+recorded = partial(play, causes=True)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
