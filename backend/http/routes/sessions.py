@@ -25,6 +25,7 @@ from backend.http.services import Server
 from backend.live.hosting.session_builder import stored_scenario
 from backend.live.hosting.session_host import unknown
 from backend.live.questions.metric_moment import moment_search
+from backend.live.questions.optimal_route import route_search
 from backend.live.questions.question_queue import current_asker
 from backend.live.questions.why import Question, what_was_said, who_set
 from backend.live.timeline.session_start import Start
@@ -33,7 +34,8 @@ from backend.live.tracks.track import Track
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.measure.books import books_of
-from engine.run.measure.live_metric_types import ComparisonFigures, Figures, MetricMoment
+from engine.run.measure.live_accounts import compared_accounts
+from engine.run.measure.live_metric_types import ComparisonFigures, Figures, MetricMoment, OptimalRoute
 from engine.run.measure.live_metrics import compared_metrics, live_metrics
 from engine.run.measure.report_types import Report
 from engine.run.measure.warning_list import all_warnings
@@ -200,12 +202,20 @@ async def figures(server: Server, id: Id) -> Figures:
 
 
 @router.get("/{id}/comparison", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
-async def comparison(server: Server, id: Id) -> ComparisonFigures:
+async def comparison(
+    server: Server,
+    id: Id,
+    accounts: Annotated[bool, Query(description="add the misses by cause and the bytes by layer")] = False,
+) -> ComparisonFigures:
     """The metrics of all compared runs (tracks), once they show the same moment."""
 
     def count(tracks: list[Track]) -> dict[str, Figures]:
         """Return the metrics of each track by its id."""
-        metrics_by_run = compared_metrics([track.run for track in tracks])
+        runs = [track.run for track in tracks]
+        metrics_by_run = compared_metrics(runs)
+        if accounts:
+            for metrics, of_run in zip(metrics_by_run, compared_accounts(runs), strict=True):
+                metrics["accounts"] = of_run
         return {track.id: metrics for track, metrics in zip(tracks, metrics_by_run, strict=True)}
 
     return {"runs": await server.sessions.on_all(id, count)}
@@ -263,6 +273,15 @@ async def why(
         if not background:
             raise
         return Response(status_code=204)
+
+
+@router.get("/{id}/publications/{number}/optimum", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def optimum(server: Server, id: Id, number: int) -> OptimalRoute:
+    """A route with the fewest links from a publication's publisher to its reachable subscribers."""
+    search = await server.sessions.on(id, lambda session: route_search(session, number))
+    # The search simulates nothing, so the queue would not notice the time that it takes.
+    answers = server.sessions.answers
+    return await answers.find(answers.queue.charged(search))
 
 
 @router.get("/{id}/nodes/{node:path}/origin", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))

@@ -152,6 +152,11 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
             statuses=LIMITED,
         ),
         **get(
+            "/api/sessions/{id}/publications/{number}/optimum",
+            "/api/sessions/SESSION/publications/1/optimum",
+            statuses=LIMITED,
+        ),
+        **get(
             "/api/sessions/{id}/nodes/{node:path}/origin",
             "/api/sessions/SESSION/nodes/1/origin?layer=tree&fact=parent",
             statuses=LIMITED,

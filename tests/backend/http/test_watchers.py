@@ -30,13 +30,14 @@ from tests.backend.support import PATIENCE_S, kind, scenario, wait_for
 COMPUTED = {
     "/moment": "?metric=messages",
     "/publications/{number}/why": "",
+    "/publications/{number}/optimum": "",
     "/nodes/{node:path}/origin": "?layer=tree&fact=Parent",
     "/layers/{layer}/messages": "?t=1",
     "/lessons/{name}": "",
     "/step": "",
     "/verdict": "",
 }
-"""The routes that replay the run in a worker thread, each with a valid query."""
+"""The routes that replay or search the run in a worker thread, each with a valid query."""
 READ = ["", "/scenario", "/report", "/warnings", "/figures", "/comparison", "/link", "/in-flight"]
 """The routes that only read the run."""
 NEED_TOKEN = ["/restart"]
