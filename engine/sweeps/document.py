@@ -83,7 +83,10 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     measured, _ = metrics.measured(document.metrics, routes=document.method == "routes")
     _check_size(document, axes)
     sweep = Sweep(
-        _canonical(document), checks.round_ranges(document.base, axes), tuple(measured), document.goal
+        _canonical(document),
+        checks.round_ranges(document.base, axes),
+        metrics.spelt_out(measured),
+        document.goal,
     )
     if not checked:
         _check(sweep, document)
@@ -106,7 +109,9 @@ def _with_metrics_of(goal: SweepGoal, sweep: Sweep, *, checked: bool) -> Sweep:
     wanted = dict.fromkeys(goal.metrics.values())
     if further := [name for name in wanted if name not in sweep.metrics and not metrics.is_removed(name)]:
         plain = sweep.plain | {"metrics": [*(sweep.plain.get("metrics") or sweep.metrics), *further]}
-        sweep = replace(sweep, plain=json.loads(dump(plain)), metrics=(*sweep.metrics, *further))
+        sweep = replace(
+            sweep, plain=json.loads(dump(plain)), metrics=metrics.spelt_out((*sweep.metrics, *further))
+        )
     if not checked:
         metrics.check_names(goal.metrics, sweep.protocols, routes=sweep.method == "routes")
         metrics.check_columns(sweep.metrics)

@@ -22,7 +22,7 @@ from engine.scenario.automatic.record import written_into
 from engine.scenario.automatic_radio import radio_for, with_kind
 from engine.sweeps.automatic import AutomaticTimes
 from engine.sweeps.grid import Sweep
-from engine.sweeps.metrics import is_removed
+from engine.sweeps.metrics import is_removed, spelt_out
 from engine.sweeps.names import Names
 from engine.sweeps.shared_times import TIMES
 
@@ -91,7 +91,7 @@ def incomparable_warnings(sweep: Sweep, stored: Sequence[Mapping[str, Any]] = ()
     of_times = (x for x in stored if x["reason"] == DURATION.reason and (x["metric"], x["axis"]) not in known)
     for found in (*of_document, *of_times):
         # Reading a stored sweep can add a derived metric to those that the document lists. Nobody asked for it.
-        if found["metric"] in (sweep.plain.get("metrics") or sweep.metrics):
+        if found["metric"] in spelt_out(sweep.plain.get("metrics") or sweep.metrics):
             by_cause[found["axis"], found["reason"]][found["metric"]] = found["instead"]
     warnings = []
     for (axis, reason), instead_of in by_cause.items():

@@ -4,9 +4,12 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.columns import RATIOS, alternatives
 from engine.run.measure.columns import declaration as present_declaration
+from engine.run.measure.costs import LAYERS
 from engine.run.measure.metrics import METRICS, Metric
+from engine.run.measure.optimum import METRICS_OF_OPTIMA
 from engine.run.measure.percentiles import USUAL, check_percentile
 from engine.sweeps.earlier.formats import format_written_by
 from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_notes, with_successors
@@ -22,8 +25,14 @@ CAVEATS = ("unfinished", "kept", "on_its_way", "out_of_reach", "overflows")
 ROUTE_METRICS = (
     *TALLIES,
     *(name for name, of in RATIOS.items() if {*of} <= {*TALLIES}),
+    *sorted(METRICS_OF_OPTIMA, reverse=True),
 )
 """The metrics of the static kernels."""
+FAMILIES = {
+    "missed_by": ("missed", *(f"missed_by.{cause}" for cause in CAUSES), "expected"),
+    "bytes_for": ("bytes", *(f"bytes_for.{layer}" for layer in LAYERS)),
+}
+"""The families that a document can name as a whole, and the metrics that it then gets: a total and its parts."""
 
 
 def is_removed(name: str) -> bool:
@@ -39,6 +48,15 @@ def declaration(name: str) -> Metric:
 def measured(names: Sequence[str], *, routes: bool = False) -> tuple[list[str], list[str]]:
     """Return the metrics that a request for these names gets, and a note for each removed metric that it names."""
     return with_successors(names, routes=routes), successor_notes(names, routes=routes)
+
+
+def spelt_out(names: Iterable[str]) -> tuple[str, ...]:
+    """Return the metrics for the names in a document. An optimum comes with the count that tells whether it is exact."""
+    groups = (
+        (name, "approximate_optima") if name in METRICS_OF_OPTIMA else FAMILIES.get(name, (name,))
+        for name in names
+    )
+    return tuple(dict.fromkeys(name for group in groups for name in group))
 
 
 def replacement_notes(sweep: Sweep) -> list[str]:
@@ -104,23 +122,28 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
 
     `routes` means that the sweep computes routes instead of simulating, which gives only the ROUTE_METRICS.
     """
-    check_names({f"metrics[{k}]": name for k, name in enumerate(metrics)}, specs, routes=routes)
+    named = {f"metrics[{k}]": name for k, name in enumerate(metrics)}
+    check_names(named, specs, routes=routes, families=() if routes else FAMILIES)
     for k, name in enumerate(metrics):
         if name in metrics[:k]:
             raise ScenarioError(f"metrics[{k}]", name, "each metric once", "metric given twice")
-    check_columns(metrics or default_metrics(specs, routes=routes))
+    check_columns(spelt_out(metrics) or default_metrics(specs, routes=routes))
 
 
-def check_names(metrics: Mapping[str, str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
+def check_names(
+    metrics: Mapping[str, str], specs: Sequence[ProtocolSpec], *, routes: bool, families: Iterable[str] = ()
+) -> None:
     """Raise ScenarioError if a metric is unknown to these protocols. `metrics` has the names by their paths."""
-    known_names = list(ROUTE_METRICS) if routes else metrics_of(specs)
+    known_names = list(ROUTE_METRICS) if routes else [*metrics_of(specs), *families]
     for path, name in metrics.items():
         # The delay can be requested at other percentiles than those in the list of known names.
         if name.startswith("delay_s.") and not routes:
             check_percentile(path, name)
         elif successor(name, routes=routes) not in known_names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
-            raise ScenarioError(path, name, alternatives(name, known_names), f"not {where}")
+            # An unknown member of a family is probably not a misspelling of some other metric.
+            members = [known for known in known_names if known.startswith(name.partition(".")[0] + ".")]
+            raise ScenarioError(path, name, alternatives(name, members or known_names), f"not {where}")
 
 
 def check_declared(metrics: Sequence[str]) -> None:
@@ -137,9 +160,8 @@ def check_columns(metrics: Sequence[str]) -> None:
     """Raise ScenarioError if there are too many metrics, or a protocol's own metric has a name that Spark cannot use."""
     if len(metrics) > MOST_METRICS:
         allowed = f"a list of at most {MOST_METRICS} metrics"
-        raise ScenarioError(
-            "metrics", len(metrics), allowed, "the protocols have too many metrics of their own"
-        )
+        problem = "too many metrics, with the members of families and the protocols' own metrics"
+        raise ScenarioError("metrics", len(metrics), allowed, problem)
     protocol_metrics = [name for name in metrics if name.startswith(("count.", "mean."))]
     for k, name in enumerate(protocol_metrics):
         # Spark ignores letter case in column names, and quotes them with backticks.

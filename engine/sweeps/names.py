@@ -13,6 +13,8 @@ from engine.networks.builtin import title_of_network
 from engine.networks.topology import Topology
 from engine.radios.registry import Models
 from engine.registry import protocol
+from engine.run.measure.causes.kinds import CAUSES
+from engine.run.measure.costs import LAYERS
 from engine.scenario.field_titles import title_of, unit_of
 from engine.sweeps.axes import PARAMETERS_PREFIX, Axis
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
@@ -90,6 +92,10 @@ class Names:
                     return own.label
             if metric.family == "layer":
                 member = next((x.title.lower() for x in spec.layers if x.name == member), member)
+        if metric.family == "cause":
+            member = CAUSES[member].title.lower()
+        if metric.family == "traffic":
+            member = LAYERS.get(member, member).lower()
         if metric.family in ("senders", "nodes"):
             whom = "node" if member == "mean" else member.removesuffix("s")
             member = "the busiest node" if member == "most" else f"the average {whom}"

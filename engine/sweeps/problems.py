@@ -13,6 +13,7 @@ COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind", "titled_warn
 """The columns from which `Problems` are counted."""
 _IN_SUMMARY = ("runs_failed", "first_error", "runs_warned", "first_warning")
 """The fields of `Problems` that summary.json has under the same name."""
+_AT_MOST = "Where approximate_optima is above 0, the true optimum is at most the given value."
 
 
 @dataclass(frozen=True)
@@ -86,10 +87,13 @@ def unfinished(sweep: Sweep, finished: int) -> str:
     return text if finished < sweep.runs else ""
 
 
-def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
+def sweep_warnings(
+    sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None, *, is_approximate: bool = False
+) -> list[str]:
     """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
 
     `summary` is summary.json of any format, or the result of `Problems.as_summary`. `outdated` warns about old metrics.
+    `is_approximate` says that some run has an approximate optimum.
     """
     problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
     failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
@@ -100,6 +104,7 @@ def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | Non
         *failures,
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),
+        _AT_MOST if is_approximate else None,
         *incomparable_warnings(sweep, summary.get("incomparable", ())),
     ]
     return list(filter(None, messages))

@@ -10,15 +10,20 @@ from statistics import fmean
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.core.warning_kinds import RunWarning
 from engine.registry import protocol
+from engine.run.measure.optimum import METRICS_OF_OPTIMA
 from engine.run.run import Run
+from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.engine_choice import uses_compiled_code
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import need_judges
+from engine.sweeps.optimum_time import optima_seconds
 
 EVENTS_PER_SLICE = 2_000
 SPEEDUP = {"interpreted": 1.0, "compiled": 15.0, "routes": 4_000.0}
 """About how much faster each method simulates a whole run than the interpreted engine, on any machine."""
+WITH_CAUSES = 1.5
+"""About how much longer a run takes if it finds the causes of its misses."""
 MIN_RUN_S = 0.0015
 """The fixed cost of every run: checking its document and writing its row."""
 
@@ -68,9 +73,13 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
         deadline = max(started_at + max_s, set_up_at + max_s / 2)
         while not run.advance(duration_s, EVENTS_PER_SLICE) and clock() < deadline:
             pass
+        simulated_at = clock()
+        optima_s = 0.0 if METRICS_OF_OPTIMA.isdisjoint(sweep.metrics) else optima_seconds(*settled(scenario))
     except ScenarioError, ProtocolBug, OutsideSubset:
         return Sample(method, None)
     if run.now <= 0.0:
         return Sample(method, None)
-    simulation_s = (clock() - set_up_at) * duration_s / run.now / speedup
-    return Sample(method, MIN_RUN_S + set_up_at - started_at + simulation_s, warnings)
+    simulation_s = (simulated_at - set_up_at) * duration_s / run.now / speedup
+    if any(name.startswith("missed_by.") for name in sweep.metrics):
+        simulation_s *= WITH_CAUSES
+    return Sample(method, MIN_RUN_S + set_up_at - started_at + simulation_s + optima_s, warnings)

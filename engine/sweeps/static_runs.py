@@ -4,8 +4,8 @@ On an ideal radio without loss and faults, the messages of publications follow f
 subscriptions once all layers are legitimate (`engine.kernels`). `ringcast bench kernels --prove` compares both.
 """
 
-from collections import defaultdict
-from collections.abc import Mapping
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from engine.commands.publish import Publish
@@ -13,7 +13,9 @@ from engine.commands.subscribe import Subscribe
 from engine.core.declare import Role
 from engine.core.errors import ScenarioError
 from engine.networks.network import central_node
+from engine.networks.steiner import packed, steiner_tree
 from engine.registry import parameters, protocol
+from engine.run.measure.optimum import METRICS_OF_OPTIMA
 from engine.run.measure.warning_list import as_columns
 from engine.run.setup.checks import with_timers
 from engine.run.setup.settled import settled
@@ -96,10 +98,11 @@ def _unsupported(path: str, value: object, allowed: str) -> ScenarioError:
     return ScenarioError(path, value, f"{allowed}; or method compiled", problem)
 
 
-def play_routes(scenario: Scenario) -> dict[str, Any]:
+def play_routes(scenario: Scenario, metrics: Collection[str] = ()) -> dict[str, Any]:
     """Compute a scenario's deliveries and transmissions directly from the routes of a converged network, without a run.
 
-    Return a subset of the columns of `engine.run.batch.run_batch`. Only PSVR has `hops`. Raises: ScenarioError
+    Return a subset of the columns of `engine.run.batch.run_batch`. Only PSVR has `hops`, and optima are computed only
+    if `metrics` names them. Raises: ScenarioError
     """
     from engine.kernels.studies import messages  # imports numba, which takes half a second
 
@@ -112,7 +115,8 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     root_index = network.index_by_id[root] if root else central_node(network)
     scheme, shortcuts = WAYS[spec.name], params.get(spec.name_of(Role.SHORTCUTS), "all-links")
     totals: dict[str, int] = defaultdict(int)
-    for subscribers, publishers in _by_channel(scenario, network).values():
+    channels = _by_channel(scenario, network).values()
+    for subscribers, publishers in channels:
         if not publishers:
             continue
         totals["publications"] += len(publishers)
@@ -148,11 +152,24 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
+        **({} if METRICS_OF_OPTIMA.isdisjoint(metrics) else _optima(packed(network.links), channels)),
         "automatic": automatic_values(
             scenario, automatic_parameters(scenario, spec, LinkSurvey(network, scenario.radio), network)
         ),
         **as_columns(of_document(scenario, spec), spec),  # all other warnings concern a simulation
     }
+
+
+def _optima(graph: bytes, channels: Iterable[tuple[set[int], list[int]]]) -> dict[str, int]:
+    """Return the metrics `optimum` and `approximate_optima` for the subscribers and the publishers of each channel."""
+    totals = {"optimum": 0, "approximate_optima": 0}
+    for subscribers, publishers in channels:
+        for publisher, count in Counter(publishers).items():
+            optimum = steiner_tree(graph, [publisher, *subscribers])
+            assert optimum is not None  # only the standalone HTML file lacks NetworkX
+            totals["optimum"] += count * optimum.size
+            totals["approximate_optima"] += count * (not optimum.is_exact)
+    return totals
 
 
 def _by_channel(scenario: Settled, network: Any) -> Mapping[str, tuple[set[int], list[int]]]:

@@ -1,7 +1,7 @@
 """Simulates the runs of a sweep and turns their results into rows. This module does not depend on Spark."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from functools import partial
 from typing import Any
 
@@ -38,12 +38,16 @@ class Player:
         """Simulate the run with this number, and return its row."""
         return self._rows.of(run, self.compute(run))
 
-    def compute(self, run: int, read: Callable[[Run], Row] | None = None) -> Row:
-        """Compute a run with the sweep's method, and return its error, or else its results or what `read` takes from it."""
+    def compute(self, run: int, read: Callable[[Run], Row] | None = None, needs: Collection[str] = ()) -> Row:
+        """Compute a run with the sweep's method, and return its error, or else its results or what `read` takes from it.
+
+        `needs` names the metrics whose evidence the run must record for `read`.
+        """
+        metrics = needs if read else self.sweep.metrics
         try:
             if self.sweep.method == "routes":
-                return {"method": "routes", **play_routes(load_scenario(self.sweep.document(run)))}
-            return self._play_on_engine(run, read)
+                return {"method": "routes", **play_routes(load_scenario(self.sweep.document(run)), metrics)}
+            return self._play_on_engine(run, read, metrics)
         except TimedOut:
             return NO_RESULT | {"error": f"timeout_s: not done within {self.sweep.timeout_s:g} s"}
         except MemoryError:
@@ -55,7 +59,7 @@ class Player:
         except Exception as error:  # a bug in one run must not lose the others
             return NO_RESULT | {"error": f"{type(error).__name__}: {error}"}
 
-    def _play_on_engine(self, run: int, read: Callable[[Run], Row] | None) -> Row:
+    def _play_on_engine(self, run: int, read: Callable[[Run], Row] | None, metrics: Collection[str]) -> Row:
         """Simulate a run within the sweep's timeout."""
         fields, engine = self.sweep.run(run), self._engine(run)
         deadline = self._clock() + self.sweep.timeout_s
@@ -66,7 +70,7 @@ class Player:
 
         base, judged = self.sweep.base, need_judges(self.sweep.metrics)
         read = read or partial(results, metrics=self._rows.columns, only=True)
-        play = partial(play_one, base, fields, judged=judged, pause=check_time, _read=read)
+        play = partial(play_one, base, fields, judged=judged, pause=check_time, metrics=metrics, _read=read)
         try:
             return play(engine)
         except OutsideSubset:

@@ -37,7 +37,7 @@ def batches_of(table: str, sweep: Sweep, runs: Iterable[int]) -> Iterator[pa.Rec
         return {"run": run, "warnings": all_warnings(run, books_of(run), after_warmup(run))}
 
     for number in runs:
-        played = player.compute(number, read)
+        played = player.compute(number, read, ["missed_by"] if "cause" in schema.names else [])
         if played["error"] is not None:
             raise RuntimeError(f"{_title(sweep, number)} failed: {played['error']}")
         kinds = dict.fromkeys(warning.name for warning in played["warnings"])

@@ -130,6 +130,23 @@ def test_spark_gives_the_tables_of_the_sweeps_rows_and_fails_an_action_only_for_
         lazy.collect()
 
 
+@pytest.mark.slow
+def test_grouping_by_cause_on_spark_gives_the_metrics_of_the_sweep(session, tmp_path):
+    faults = [{"t": 3.5, "do": "fail-link", "link": ["c", "d"]}, {"t": 3.7, "do": "set-loss", "loss": 1}]
+    events = [*BASE["events"], *faults, publish("a", 3.8)]
+    study = {
+        "base": BASE | {"events": events},
+        "repetitions": 2,
+        "method": "interpreted",
+        "spark": session.spark,
+    }
+    counted = ringcast.sweep_deliveries(**study, causes=True).groupBy("cause").count().collect()
+    assert dict(counted) == {"loss": 2, None: 6}
+    ringcast.sweep(**study, metrics=["missed_by"], out=tmp_path / "out").collect()
+    means = ringcast.read_sweep(tmp_path / "out").summary.set_index("metric")["mean"]
+    assert (means["missed_by.loss"], means["missed_by.dead-link"], means["missed"]) == (1, 0, 1)
+
+
 @pytest.mark.long
 def test_the_renaming_in_the_manual_lets_describe_and_dropna_read_an_axis_with_a_dot(session):
     (renaming,) = re.findall(r"`(df\.toDF.*?)`", (ROOT / "docs/spark.md").read_text("utf-8"))

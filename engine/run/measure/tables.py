@@ -5,9 +5,11 @@
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from typing import Any, NamedTuple
 
 from engine.run.measure.books import Books, books_of
+from engine.run.measure.causes.misses import causes_of
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import Publication
 from engine.run.simulation.energy import RadioUse
@@ -73,13 +75,15 @@ def radio_columns(use: RadioUse, *, split: bool) -> Columns:
     return {name: [None] * len(x) if name in unknown else list(x) for name, x in use._asdict().items()}
 
 
-def _deliveries(run: RunState) -> Iterator[Columns]:
+def _deliveries(run: RunState, *, causes: bool = False) -> Iterator[Columns]:
     """Yield a row for each publication after the warm-up, and each other node that subscribed to it at the time."""
-    books = books_of(run)
+    books, misses = books_of(run), causes_of(run) if causes else None
     for pairs in _in_parts(books.measured):
         columns = pair_columns(run, books, pairs, run.network.ids)
         if books.untraced:  # as in the metrics, because the few known routes would bias every aggregate
             columns["hops"] = [None] * len(columns["hops"])
+        if misses is not None:
+            columns["cause"] = [misses.get((p.number, v)) for p, nodes in pairs for v in nodes]
         yield columns
 
 
@@ -116,4 +120,8 @@ def _nodes(run: RunState) -> Iterator[Columns]:
     }
 
 
-TABLES = {"deliveries": Table(DELIVERY_TYPES, _deliveries), "nodes": Table(NODE_TYPES, _nodes)}
+TABLES = {
+    "deliveries": Table(DELIVERY_TYPES, _deliveries),
+    "nodes": Table(NODE_TYPES, _nodes),
+    "deliveries with causes": Table(DELIVERY_TYPES | {"cause": "string"}, partial(_deliveries, causes=True)),
+}

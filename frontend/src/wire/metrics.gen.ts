@@ -650,6 +650,23 @@ export const METRICS = {
     ],
     "is_ratio": false
   },
+  "missed_by": {
+    "title": "missed deliveries ({})",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "The missed deliveries by the obstacle at which their publication stopped. They add up to all misses.",
+    "family": "cause",
+    "of_delivered": false,
+    "says": "",
+    "covers": "publications",
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": false
+  },
   "on_its_way": {
     "title": "deliveries still on their way",
     "group": "Outcome",

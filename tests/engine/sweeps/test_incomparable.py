@@ -38,7 +38,7 @@ BYTES, PARTIAL, WHOLE = (
 UTILISATION = "mean_channel_utilisation most_channel_utilisation"
 TOTALS = (
     f"{BYTES} {PARTIAL} total_energy_j listening_j air_time_s most_air_time_s sent sent_by travel dropped count "
-    "events overflows duplicates delivered received missed kept on_its_way hops transmissions all_transmissions"
+    "events overflows duplicates delivered received missed missed_by kept on_its_way hops transmissions all_transmissions"
 )
 
 
@@ -98,13 +98,13 @@ CASES = [
 @pytest.mark.parametrize(("radio", "varied", "expected"), CASES)
 def test_exactly_the_affected_metrics_are_incomparable_and_no_alternative_is(radio, varied, expected):
     found = incomparable_points(sweep_of(radio, varied), 2)
-    assert {x["metric"] for x in found} == set(expected.split())
+    assert {declaration(x["metric"]).name for x in found} == set(expected.split())
     assert all(x["points"] == [0, 1] and x["instead"] not in expected.split() for x in found)
 
 
 def test_every_obstacle_of_every_metric_is_tested_and_names_a_metric_that_users_can_choose():
     tested = {
-        (x["metric"], x["reason"])
+        (declaration(x["metric"]).name, x["reason"])
         for radio, varied, _ in CASES
         for x in incomparable_points(sweep_of(radio, varied), 2)
     }

@@ -139,7 +139,7 @@ def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer,
     assert report["radio_use"]["total"]["publication_bytes"] is None
     assert run.deliveries["hops"].isna().all()
     assert run.radio_use["upkeep_bytes"].isna().all()
-    (deliveries,), (nodes,) = (table.parts(run._played.run) for table in TABLES.values())
+    (deliveries,), (nodes,) = (TABLES[x].parts(run._played.run) for x in ("deliveries", "nodes"))
     assert {*deliveries["hops"], *nodes["publication_bytes"], *nodes["upkeep_bytes"]} == {None}
     row = with_ratios(results(run._played.run))
     unknown = (

@@ -1,0 +1,103 @@
+"""Tests the causes of misses, the bytes by layer and the optimum as metrics of sweeps."""
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.run.setup.settled import settled
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import load_sweep
+from engine.sweeps.growth import growth
+from engine.sweeps.metrics import FAMILIES
+from engine.sweeps.optimum_time import optima_seconds
+from spark_batch.executor.play import Player
+from tests.engine.support import publish, subscribe
+
+BASE = {
+    "version": 1,
+    "topology": {"kind": "ring", "n": 6},
+    "protocol": {"name": "psvr"},
+    "radio": {"kind": "ideal"},
+    "events": [subscribe("2"), subscribe("4"), publish("0", 20), publish("3", 21)],
+    "duration_s": 22,
+}
+
+
+def sweep_of(metrics, **more):
+    return load_sweep({"version": 1, "base": BASE, "method": "interpreted", "metrics": metrics, **more})
+
+
+def rows_of(sweep):
+    return list(map(Player(sweep).row, range(sweep.runs)))
+
+
+def test_the_parts_of_a_family_add_up_to_its_total_and_those_that_do_not_occur_are_0():
+    deaf = BASE | {"events": [*BASE["events"], {"t": 20.9, "do": "set-loss", "loss": 1}]}
+    axes = [{"path": "protocol.name", "values": ["psvr", "flooding"]}]
+    psvr, flooding = rows = rows_of(sweep_of(["missed_by", "bytes_for"], base=deaf, axes=axes))
+    for row in rows:
+        assert (row["missed_by.loss"], row["missed_by.dead-link"], row["missed"]) == (2, 0, 2)
+        for family, total in (("missed_by.", "missed"), ("bytes_for.", "bytes")):
+            assert sum(x for name, x in row.items() if name.startswith(family)) == row[total]
+    assert psvr["bytes_for.ring"] > flooding["bytes_for.ring"] == 0
+
+
+def test_a_document_keeps_the_name_of_a_family_and_can_grow():
+    goal = {"minimise": "missed_by.dead-link", "choose": ["protocol.name"]}
+    small, large = (
+        sweep_of(
+            ["missed_by.ring", "missed_by"], axes=[{"path": "protocol.name", "values": names}], goal=goal
+        )
+        for names in (["psvr", "shen"], ["psvr", "flooding", "shen"])
+    )
+    assert small.plain["metrics"] == ["missed_by.ring", "missed_by"]
+    assert sorted(small.metrics) == sorted(FAMILIES["missed_by"])
+    assert load_sweep(small.plain, checked=True).metrics == small.metrics
+    assert list(map(growth(small, large).point, range(2))) == [0, 2]
+
+
+@pytest.mark.parametrize(
+    ("name", "more", "expected"),
+    [
+        ("missed_by.dead_link", {}, r"metrics\[0\].*mean .?missed_by.dead-link.*missed_by.not-forwarded"),
+        ("bytes_for.hello", {}, r"bytes_for.publications, bytes_for.neighbours"),
+        ("mised_by", {}, r"mean .?missed_by"),
+        ("missed_by", {"method": "routes"}, "not a metric of method routes"),
+        ("missed", {"goal": {"minimise": "missed_by", "choose": ["seed"]}}, r"goal.minimise.*missed_by.loss"),
+    ],
+)
+def test_an_unknown_name_is_refused_with_the_known_names(name, more, expected):
+    with pytest.raises(ScenarioError, match=expected):
+        sweep_of([name], **more)
+
+
+@pytest.mark.parametrize(
+    ("metrics", "records"), [(["missed", "bytes_for"], False), (["missed_by.ring"], True)]
+)
+def test_a_run_records_evidence_only_for_causes_and_is_simulated_once(metrics, records, monkeypatch):
+    runs, start = [], Run.__init__
+    monkeypatch.setattr(Run, "__init__", lambda run, *a, **k: (start(run, *a, **k), runs.append(run))[0])
+    sweep = sweep_of(metrics)
+    runs.clear()
+    assert rows_of(sweep)[0]["error"] is None
+    assert [run.records_causes for run in runs] == [records]
+
+
+@pytest.mark.parametrize("method", ["interpreted", pytest.param("routes", marks=pytest.mark.slow)])
+def test_the_optimum_comes_with_the_count_of_its_approximations(method):
+    # On the ring, node 0 needs 4 links to join nodes 2 and 4, and node 3 needs 2.
+    (row,) = rows_of(sweep_of(["optimum_per_publication"], method=method))
+    assert (row["optimum_per_publication"], row["approximate_optima"]) == (3, 0)
+    events = [*(subscribe(str(v)) for v in range(2, 13)), publish("0", 1)]
+    many = BASE | {"topology": {"kind": "line", "n": 14}, "events": events, "duration_s": 2}
+    (row,) = rows_of(sweep_of(["optimum_per_publication"], method=method, base=many))
+    assert (row["optimum_per_publication"], row["approximate_optima"]) == (12, 1)
+
+
+def test_the_forecast_counts_an_optimum_again_only_after_a_change():
+    def seconds(*events):
+        return optima_seconds(*settled(load_scenario(BASE | {"events": [subscribe("2"), *events]})))
+
+    once, cut = seconds(publish("0", 5)), {"t": 6, "do": "fail-link", "link": ["0", "1"]}
+    assert seconds(publish("0", 5), publish("1", 7)) == once > 0
+    assert seconds(publish("0", 5), cut, publish("1", 7)) == 2 * once
