@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.networks.geo_origin import ProjectedOrigin
 from engine.run.batch import results
-from engine.run.measure.books import books_of
+from engine.run.measure.books import Books, books_of
 from engine.run.measure.columns import with_ratios
 from engine.run.measure.radio_budget import rounded_columns
 from engine.run.measure.tables import pair_columns, radio_columns
@@ -28,6 +28,7 @@ from ringcast._labels import ByLabel
 from ringcast._messages import warn
 from ringcast._node_state import declared_states
 from ringcast._recording import Recording, interval_starts
+from ringcast.headless.replay import own_protocol
 from ringcast.headless.switching import EVENTS_PER_SLICE, play_to_end
 from ringcast.headless.unwatched import needs_layout, start_run
 lazy from backend.http.share_links import make_link  # its models take a while to load
@@ -124,13 +125,23 @@ class Played:
     def over_time(self, interval_s: float | None, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
         interval_s = self._interval_s if interval_s is None else interval_s
-        with by_memory(self._memory), quiet():
+        with self._simulating():
             return _series.over_time(self.run, self.books, self._recording, interval_s, metrics)
 
     def row(self, metrics: Sequence[str]) -> dict[str, Any]:
         """Return the results as a sweep with these metrics would store them."""
-        with by_memory(self._memory), quiet():
+        with self._simulating():
             return with_ratios(results(self.run, metrics))
+
+    def table[T](self, rows: Callable[[Run, Books, Sequence[Hashable]], T]) -> T:
+        """Call a function of `ringcast._accounts`, which may simulate the run again. Raises: ScenarioError"""
+        with self._simulating(), _rare_collections():
+            return rows(self.run, self.books, self.nodes)
+
+    @contextmanager
+    def _simulating(self) -> Iterator[None]:
+        with by_memory(self._memory), quiet(), own_protocol(self.run):
+            yield
 
     def report(self) -> dict[str, Any]:
         """The run report."""

@@ -8,10 +8,12 @@ lazy import networkx as nx
 lazy import pandas as pd
 
 from backend import examples as built_in
+from engine.run.measure.costs import costs_of
+from engine.run.measure.metrics import Results
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import delays_s
-from ringcast import _graphs, _notebook_picture
+from ringcast import _accounts, _graphs, _notebook_picture
 from ringcast._documents import Source, read_scenario
 from ringcast._messages import warn
 from ringcast._played import DELIVERY_COLUMNS, Played
@@ -50,6 +52,11 @@ def examples() -> dict[str, str]:
     return {x.name: f"A sweep. {x.summary}" if x.is_sweep else x.summary for x in built_in.listed()}
 
 
+def _frame(rows: Sequence[tuple[Any, ...]], types: dict[str, str]) -> pd.DataFrame:
+    """Return a table with these columns and types. Labels stay as they are, also beside None."""
+    return pd.DataFrame(rows, columns=list(types), dtype=object).astype(types)
+
+
 class Run:
     """A finished run, as returned by `ringcast.run`. A notebook shows it as a picture."""
 
@@ -79,6 +86,30 @@ class Run:
         """
         frame = pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS))
         return frame.astype(DELIVERY_COLUMNS | ({"hops": "float64"} if frame["hops"].hasnans else {}))
+
+    @cached_property
+    def misses(self) -> pd.DataFrame:
+        """A row for each missed delivery after the warm-up, with the obstacle at which its publication stopped."""
+        return _frame(self._played.table(_accounts.misses), _accounts.MISS_COLUMNS)
+
+    @cached_property
+    def costs(self) -> pd.DataFrame:
+        """The transmissions and bytes after the warm-up: a row for each type of message in each layer."""
+        return _frame(costs_of(Results(self._played.run, books=self._played.books)), _accounts.COST_COLUMNS)
+
+    @cached_property
+    def publications(self) -> pd.DataFrame:
+        """A row for each publication after the warm-up, with its transmissions and its optimum.
+
+        Unknown transmissions are NaN.
+        """
+        unknown = {"transmissions": "float64"} if self._played.books.untraced else {}
+        return _frame(self._played.table(_accounts.publications), _accounts.PUBLICATION_COLUMNS | unknown)
+
+    @cached_property
+    def messages(self) -> pd.DataFrame:
+        """The trace: a row for each time that a message was sent, went on the air, was received or was dropped."""
+        return _frame(self._played.table(_accounts.messages), _accounts.MESSAGE_COLUMNS)
 
     @cached_property
     def delays_s(self) -> pd.Series:
@@ -113,8 +144,8 @@ class Run:
         end. A metric without a value is NaN.
 
         interval_s: by default the interval that `ringcast.run` has recorded, or else 1 s.
-        metrics: names as in a sweep; by default all except `memory`. Costs and `records` need a second simulation of
-        the run unless it has recorded this interval, and `memory` always does.
+        metrics: names as in a sweep; by default all that are quick to compute. Costs and `records` need a second
+        simulation of the run unless it has recorded this interval, and `memory`, `missed_by` and the optimum always do.
         Raises: ScenarioError
         """
         return (

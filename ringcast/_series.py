@@ -12,19 +12,17 @@ from operator import itemgetter
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.core.own_metrics import own_columns, unknown_warning
-from engine.registry import PROTOCOLS
+from engine.core.own_metrics import unknown_warning
 from engine.run.measure.books import Books
 from engine.run.measure.columns import alternatives, declaration, parts_of, with_ratios
 from engine.run.measure.metrics import Results
 from engine.run.measure.percentiles import check_percentile, delay_percentiles
-from engine.run.measure.window import counters
 from engine.run.records.deliveries import made_between
 from engine.run.run import Run
 from engine.sweeps.metrics import measured, metrics_of
 from ringcast._messages import warn
 from ringcast._recording import Recording, interval_starts, need_recording
-from ringcast.headless.unwatched import needs_layout
+from ringcast.headless.replay import check_same, restarted
 
 
 def over_time(
@@ -43,9 +41,9 @@ def over_time(
     recorded: list[dict[str, Any]] = [{} for _ in starts]
     if to_record := need_recording(metrics):
         if recording is None or not recording.has(starts, to_record, books):
-            recording, replay = Recording(starts, to_record, books), _restarted(run)
+            recording, replay = Recording(starts, to_record, books), restarted(run)
             recording.advance(replay, run.now)
-            _check_same(run, replay, names)
+            check_same(run, replay, names)
         for name in sorted(recording.unknown.intersection(names)):
             warn(unknown_warning(name))
         recorded = recording.rows
@@ -86,34 +84,3 @@ def _wrong_before(run: Run, end_s: float) -> dict[str, int]:
     k = bisect_left(run.samples, end_s, key=itemgetter(0))
     counts = zip(run.layers, run.samples[k - 1][1], strict=True) if k else ()
     return {f"wrong.{layer}": count for layer, count in counts}
-
-
-def _check_same(run: Run, again: Run, names: Sequence[str]) -> None:
-    """Raise ScenarioError unless the second simulation `again` has reproduced `run`.
-
-    The event hashes (digests) are compared, and also the protocol's custom metrics in `names`, which no digest covers.
-    """
-    first, second = (
-        {"digest": x.digest, **own_columns(run.protocol, counters(x.simulation))} for x in (run, again)
-    )
-    for name in ("digest", *names):
-        if first.get(name) != second.get(name):
-            allowed = "a protocol that depends only on the scenario; if a global variable has changed, repeat the run"
-            problem = f"a second simulation gave another {name}: {second[name]} instead of {first[name]}"
-            raise ScenarioError("protocol", run.protocol.name, allowed, problem)
-
-
-def _restarted(run: Run) -> Run:
-    """Return the run at time 0, with its own protocol even if that name now belongs to another protocol."""
-    name = run.protocol.name
-    # `Run` looks its protocol up by name, so the registry's entry is swapped while the run is created.
-    registered, PROTOCOLS[name] = PROTOCOLS.get(name), run.protocol
-    try:
-        return Run(
-            run.scenario, trace="none", engine=run.engine, drawn=needs_layout(run.scenario), judged=False
-        )
-    finally:
-        if registered is None:
-            del PROTOCOLS[name]
-        else:
-            PROTOCOLS[name] = registered

@@ -81,7 +81,7 @@ def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulati
     document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
     document["link_selection"] = "off"  # keeps the short timeout, so that the run heals in time
     run = ringcast.run(document)
-    monkeypatch.delattr(series_module, "_restarted")
+    monkeypatch.delattr(series_module, "restarted")
     series = run.over_time(3, ["delivery_ratio", "wrong.neighbourhood"])
     wrong = [play(document, t - 1e-6).samples[-1][1][0] for t in series["end_s"]]
     assert series["wrong.neighbourhood"].tolist() == wrong
@@ -112,7 +112,7 @@ def test_recorded_intervals_need_no_second_simulation_and_change_no_result(monke
     monkeypatch.setitem(EVENTS_PER_SLICE, engine, 7)
     recorded = ringcast.run(document, engine=engine, interval_s=2.5)
     assert recorded.over_time(4, ["bytes", "memory.structure"]).equals(other)
-    monkeypatch.delattr(series_module, "_restarted")
+    monkeypatch.delattr(series_module, "restarted")
     assert recorded.over_time().equals(expected)
     assert recorded.report == plain.report
 

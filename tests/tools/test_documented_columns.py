@@ -30,7 +30,8 @@ def missing(names, text):
 
 def test_the_manual_names_every_column_of_the_tables_of_a_run():
     run = ringcast.run(topology={"kind": "line", "n": 2}, protocol="psvr", duration_s=1)
-    assert missing(run.deliveries, expanded("python.md")) == []
+    for table in (run.deliveries, run.misses, run.costs, run.publications, run.messages):
+        assert missing(table, expanded("python.md")) == []
     assert missing(run.radio_use, expanded("reference.md")) == []
     assert missing(run.over_time(), expanded("sweep-reference.md") + expanded("python.md")) == []
 

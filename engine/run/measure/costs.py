@@ -65,13 +65,18 @@ def costs_of(results: _Results) -> list[Cost]:
     for m, counts in zip(spec.messages, results.window.by_kind, strict=False):
         for row in (PUBLISHED, UPKEEP):
             if size := counts[KIND_BYTES + row]:
-                layer = "publications" if row == PUBLISHED else _control_layer(spec, m)
-                # Untraced publications may be in any message of the layers that forward them.
-                key = layer if is_traced or layer not in ("publications", "routes") else "other", m.name
+                key = layer_of(spec, m, row == PUBLISHED, is_traced=is_traced), m.name
                 earlier = totals.get(key, (0, 0))
                 totals[key] = earlier[0] + counts[row], earlier[1] + size
     costs = [Cost(*key, *total) for key, total in totals.items()]
     return sorted(costs, key=lambda cost: list(LAYERS).index(cost.layer))
+
+
+def layer_of(spec: ProtocolSpec, m: Message, has_publication: bool, *, is_traced: bool = True) -> str:
+    """Return the layer of a frame of this message."""
+    layer = "publications" if has_publication else _control_layer(spec, m)
+    # Untraced publications may be in any message of the layers that forward them.
+    return layer if is_traced or layer not in ("publications", "routes") else "other"
 
 
 def _control_layer(spec: ProtocolSpec, m: Message) -> str:

@@ -150,6 +150,9 @@ def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer,
         "upkeep.structure",
     )
     assert [row[name] for name in unknown] == [None] * 5
+    assert run.publications["transmissions"].isna().all()
+    assert "other" in set(run.costs["layer"]) <= {"neighbours", "other"}
+    assert row["bytes_for.neighbours"] + row["bytes_for.other"] == row["bytes"]
     assert (row["delivery_ratio"], reason in row["warnings"]) == (1, True)
     assert live_metrics(run._played.run)["metrics"]["transmissions_per_publication"] is None
 
