@@ -19,6 +19,7 @@ from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.control_characters import write_json
+from engine.core.author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.device_info import hiding_secrets
@@ -29,6 +30,9 @@ from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.networks.builtin import catalogue
 from engine.radios.registry import load_radio
+from engine.run.measure.causes.misses import Misses
+from engine.run.measure.costs import costs_of
+from engine.run.measure.metrics import Results
 from engine.run.measure.radio_budget import percent
 from engine.run.measure.report_types import Report
 from engine.run.report import run_report
@@ -42,6 +46,7 @@ from ringcast.cli.commands import add_command
 from ringcast.cli.documents import list_formats, print_notes, print_reading
 from ringcast.cli.summary import labelled, print_rows, results
 from ringcast.cli.terminal_run import next_steps, wants_summary
+from ringcast.headless.replay import misses_of
 from ringcast.headless.switching import EVENTS_PER_SLICE, play_to_end
 from ringcast.headless.unwatched import start_run
 from ringcast.inputs.files import open_output, read_file
@@ -175,8 +180,18 @@ def _run(args: argparse.Namespace) -> int:
             print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted
         if summarises:
-            remarks = [*labelled("Notes", notes), *labelled("Warnings", document["warnings"] or ["none"])]
-            print_rows([*results(document, run.protocol), *remarks, *next_steps(args)])
+            misses, unknown = _misses(run)
+            remarks = [
+                *labelled("Notes", notes + unknown),
+                *labelled("Warnings", document["warnings"] or ["none"]),
+            ]
+            print_rows(
+                [
+                    *results(document, run.protocol, misses, costs_of(Results(run))),
+                    *remarks,
+                    *next_steps(args),
+                ]
+            )
         print_notes(_verdict(run))
     return 0
 
@@ -199,6 +214,15 @@ def _notes(report: Report) -> list[str]:
     """Return the report's notes on link selection, on measured links, and on the radios' budget."""
     parts = (report.get("link_selection"), report.get("direct_links"))
     return [*(part["note"] for part in parts if part), *_budget_notes(report)]
+
+
+def _misses(run: Run) -> tuple[Misses, list[str]]:
+    """Return the causes of the run's misses, or else a note on why a second simulation could not find them."""
+    try:
+        with quiet():
+            return misses_of(run), []
+    except ScenarioError as error:
+        return {}, [f"The causes of the missed deliveries are unknown: {error.problem}."]
 
 
 def _budget_notes(report: Report) -> list[str]:

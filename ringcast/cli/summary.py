@@ -1,14 +1,18 @@
-"""Words a run's report as the summary that `ringcast run` prints on a terminal. It computes no result of its own."""
+"""Words a run's report, misses and costs as the summary that `ringcast run` prints on a terminal."""
 
 import shutil
 import sys
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from operator import itemgetter
 from typing import NamedTuple
 
 from engine.core.declare import ProtocolSpec
 from engine.documents.field_types import as_printable
 from engine.documents.wording import enumerated, plural
+from engine.run.measure.causes.kinds import CAUSES
+from engine.run.measure.causes.misses import Misses, count_causes
+from engine.run.measure.costs import Cost, bytes_by_layer, layer_title
 from engine.run.measure.report_types import Report, ReportedFault
 
 _LABEL_WIDTH = 11
@@ -43,12 +47,12 @@ def labelled(label: str, texts: Iterable[str]) -> list[Row]:
     return [Row("" if k else label, text) for k, text in enumerate(texts)]
 
 
-def results(report: Report, protocol: ProtocolSpec) -> list[Row]:
+def results(report: Report, protocol: ProtocolSpec, misses: Misses, costs: Sequence[Cost]) -> list[Row]:
     """Return the rows that say what ran, what was delivered, what it cost, and how long healing took."""
     return [
         *_setting(report, protocol),
-        *labelled("Delivered", _deliveries(report)),
-        *labelled("Cost", _cost(report)),
+        *labelled("Delivered", _deliveries(report, misses)),
+        *labelled("Cost", _cost(report, costs)),
         *labelled("Healing", _healing(report, protocol)),
     ]
 
@@ -98,8 +102,8 @@ def _setting(report: Report, protocol: ProtocolSpec) -> Iterator[Row]:
         yield Row("", f"only the main run; the browser also shows {plural(len(compared), 'compared run')}")
 
 
-def _deliveries(report: Report) -> Iterator[str]:
-    """Yield the delivery ratio with the states of the other pairs, and the delay."""
+def _deliveries(report: Report, misses: Misses) -> Iterator[str]:
+    """Yield the delivery ratio with the states of the other pairs, the largest cause of the misses, and the delay."""
     counts, delay = report["delivery"], report["delay_s"]
     publications, out_of_reach = plural(counts["publications"], "publication"), counts["out_of_reach"]
     if not counts["publications"]:
@@ -117,6 +121,9 @@ def _deliveries(report: Report) -> Iterator[str]:
     }
     if any(others.values()):
         yield ", ".join(f"{count:,} {state}" for state, count in others.items() if count)
+    if misses:
+        name, count = max(count_causes(misses).items(), key=itemgetter(1))
+        yield f"largest cause: {count:,} of {len(misses):,} stopped at {CAUSES[name].obstacle} ({name})"
     if counts["after_end"]:
         yield f"of the deliveries, {counts['after_end']:,} arrived after the end"
     if out_of_reach["pairs"]:
@@ -128,13 +135,17 @@ def _deliveries(report: Report) -> Iterator[str]:
         yield f"median delay {_seconds(delay['p50'])}, longest delay {_seconds(delay['max'])}{scope}"
 
 
-def _cost(report: Report) -> Iterator[str]:
-    """Yield the transmissions and the bytes that were sent."""
+def _cost(report: Report, costs: Sequence[Cost]) -> Iterator[str]:
+    """Yield the transmissions and the bytes that were sent, and the layer that sent the most bytes."""
     total = report["radio_use"]["total"]
     yield f"{plural(sum(report['transmissions'].values()), 'transmission')}, {plural(total['bytes'], 'byte')}"
     if total["publication_bytes"] is not None and total["upkeep_bytes"] is not None:
         publications = plural(total["publication_bytes"], "byte")
         yield f"{publications} for publications, {total['upkeep_bytes']:,} for control overhead"
+    if costs:
+        layer, size = max(bytes_by_layer(costs).items(), key=itemgetter(1))
+        title = layer_title(layer, (cost.message for cost in costs if cost.layer == layer))
+        yield f"most expensive layer: {title} with {plural(size, 'byte')} ({100 * size / total['bytes']:.0f} %)"
 
 
 def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:

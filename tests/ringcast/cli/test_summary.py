@@ -7,8 +7,11 @@ import pytest
 from backend import examples
 from engine.core.declare import Layer
 from engine.run import batch
+from engine.run.measure.costs import costs_of
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from ringcast.cli.summary import results
+from ringcast.headless.replay import misses_of
 from tests.engine.support import document_of, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 3}
@@ -25,7 +28,9 @@ def flooding(events, end_s=20, **more):
 def summary(run, report=None, protocol=None):
     """Return the lines of the summary by their label."""
     lines = {}
-    for row in results(report or run_report(run), protocol or run.protocol):
+    for row in results(
+        report or run_report(run), protocol or run.protocol, misses_of(run), costs_of(Results(run))
+    ):
         lines.setdefault(row.label or list(lines)[-1], []).append(row.text)
     return lines
 
@@ -139,4 +144,13 @@ def test_the_cost_leaves_out_the_warm_up_and_compared_runs_are_not_simulated():
     assert lines["Cost"] == [
         f"{report['messages']['HELLO']} transmissions, {sent} bytes",
         f"0 bytes for publications, {sent} for control overhead",
+        f"most expensive layer: Neighbours (HELLO) with {sent} bytes (100 %)",
+    ]
+
+
+def test_the_largest_cause_of_the_misses_is_named():
+    events = [subscribe("2"), publish("0", 5), {"t": 6, "do": "set-loss", "loss": 1}, publish("0", 6.001)]
+    assert summary(flooding(events, 7))["Delivered"][1:3] == [
+        "1 missed",
+        "largest cause: 1 of 1 stopped at a loss on the radio (loss)",
     ]
