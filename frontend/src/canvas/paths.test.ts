@@ -120,6 +120,15 @@ describe('the paths of publications', () => {
     expect(paths.current).toBe(11)
   })
 
+  it('keep the publication that the story line offers, so that it can be chosen later', () => {
+    const { paths, send, read } = setUp()
+    paths.offered = 1
+    for (let p = 1; p < 12; p++) send(p, p > 1 ? 6 : 3, 4, p)
+    read(20)
+    paths.choose(1)
+    expect(ends(paths.path)).toBe('34')
+  })
+
   it('ignore an old publication that was stored and is sent later', () => {
     const { paths, send, read } = setUp()
     for (let p = 1; p < 12; p++) send(p, 6, 7, p)

@@ -48,6 +48,8 @@ export class Paths {
   lingers = 1
   /** A publication that ended before a node was moved. It is shown only if it is chosen. */
   outdated: number | undefined
+  /** A publication whose path is kept, because the user may still choose it. */
+  offered: number | undefined
   /** The opacity of the paths, 0 … 1. */
   strength = 1
   /** What is drawn instead of the paths and deliveries. */
@@ -132,7 +134,7 @@ export class Paths {
       this.hops.set(publication, (list = []))
       for (const old of this.hops.keys()) {
         if (this.hops.size <= KEPT) break
-        if (old !== this.chosen) this.hops.delete(old)
+        if (old !== this.chosen && old !== this.offered) this.hops.delete(old)
       }
     }
     if (list.length < LONGEST) list.push(hop)

@@ -1,19 +1,51 @@
-<!-- Fetches the metrics of the compared runs every two seconds, and shows them in a table. -->
+<!-- Fetches the metrics of the run or of the compared runs every two seconds, and shows their accounts and their table. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { largestCause, type AccountedRun } from './accounts'
+  import Accounts from './Accounts.svelte'
+  import type { ComparedFigures } from './figures'
   import FiguresTable from './FiguresTable.svelte'
   import { latestFigures, watchFigures } from './latestFigures.svelte'
 
-  $effect(() => watchFigures())
+  type Runs = (AccountedRun & ComparedFigures)[]
 
-  const runs = $derived(latestFigures())
+  let runs = $state.raw<Runs>([])
+  /** *Why?* goes back to its miss. The numbers stay meanwhile, so that the owner can go on to the next cause. */
+  const isHeld = $derived(ui.why !== null && session.owner && runs.length > 0)
+  const asks = $derived(!isHeld && !run.real)
+  $effect(() => (asks ? watchFigures({ accounts: true }) : undefined))
+  $effect.pre(() => {
+    if (isHeld) return
+    const latest = latestFigures()
+    runs = latest.every(({ figures }) => figures.accounts) ? (latest as Runs) : []
+  })
+
+  /** A comparison without misses begins with its own finding. */
+  const leads = $derived(runs.length === 1 || largestCause(runs) !== null)
 </script>
 
 <div class="all">
-  {#if runs.length}<FiguresTable {runs} />{:else}<section class="mute">Counting…</section>{/if}
+  {#if run.real}
+    <section class="mute">
+      Metrics need a simulated run. <i>Totals</i> counts the messages of this testbed.
+    </section>
+  {:else if runs.length}
+    {#if leads}<Accounts {runs} {leads} />
+      <hr />{/if}
+    <FiguresTable {runs} tellsTime={!leads} />
+    {#if !leads}<hr />
+      <Accounts {runs} {leads} />{/if}
+  {:else}<section class="mute">Counting…</section>{/if}
 </div>
 
 <style>
   .all {
     padding-block: 4px;
+  }
+  hr {
+    border: 0;
+    border-top: 1px solid var(--line);
   }
 </style>

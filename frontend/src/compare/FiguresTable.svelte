@@ -15,7 +15,8 @@
   import { notesOf, totalsOf, worthFrom } from './findings'
   import { questionOf } from './question'
 
-  let { runs }: { runs: readonly ComparedFigures[] } = $props()
+  /** `tellsTime`: nothing above the table says from when the metrics count. */
+  let { runs, tellsTime }: { runs: readonly ComparedFigures[]; tellsTime: boolean } = $props()
 
   const rows = $derived(rowsOf(runs, (id) => run.name(id)))
   const colors = $derived(
@@ -27,7 +28,7 @@
   const finding = $derived(`${findingOf(runs)} ${lifeOf(runs)}`.trim())
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
-  const measuredTime = $derived(measuredTimeOf(runs))
+  const measuredTime = $derived(tellsTime ? measuredTimeOf(runs) : '')
   const pending = $derived(
     rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
   )
@@ -78,12 +79,8 @@
     {const [text, rate] = $derived(inWords(worth))}
     <p class="worth">{text}<b>{rate}</b>{withoutBreaks(worth.but)}.</p>
   {/if}
-  {#if !run.edited}
-    <button
-      class="outline"
-      onclick={() => void ask()}
-      disabled={runs.length < 2 || !run.scenario || isWarmingUp(runs)}
-    >
+  {#if !run.edited && runs.length > 1}
+    <button class="outline" onclick={() => void ask()} disabled={!run.scenario || isWarmingUp(runs)}>
       Is it always so?
     </button>{/if}
 </section>

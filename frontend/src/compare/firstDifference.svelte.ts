@@ -9,7 +9,7 @@ import { andList } from '../util/format'
 import { firstDifference, sameSoFar } from './difference'
 import { lifeOf } from './findings'
 import { knownSoFar, type Known } from './known'
-import { EVERY_MS, latestFigures, watchFigures } from './latestFigures.svelte'
+import { latestFigures, watchFigures } from './latestFigures.svelte'
 import { shownPublication } from './shownPublication'
 
 const EVERY_S = 1
@@ -100,9 +100,7 @@ export function watchDifference(): () => Comparing | null {
     ),
   )
   const sleeps = $derived(anySleeps(run.effective))
-  // An audience asks less often, because the server counts again for each request.
-  const everyMs = $derived(EVERY_MS * (session.owner ? 1 : Math.ceil((run.state?.viewers || 1) / 10)))
-  $effect(() => (sleeps && !waiting ? watchFigures(everyMs) : undefined))
+  $effect(() => (sleeps && !waiting ? watchFigures() : undefined))
   const life = $derived(lifeOf(latestFigures()))
 
   const comparing = $derived.by((): Comparing | null => {

@@ -1,12 +1,13 @@
 /** Fetches the metrics of the compared runs, for all views that show them. */
 import { untrack } from 'svelte'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { api } from '../wire/api'
 import type { Figures } from '../wire/messages.gen'
 import type { ComparedFigures } from './figures'
 
-export const EVERY_MS = 2000
+const EVERY_MS = 2000
 
 /** The latest metrics, and the timeline on which they were requested. */
 let answer = $state.raw<{ runs: Record<string, Figures>; timeline: string } | null>(null)
@@ -14,16 +15,20 @@ let answer = $state.raw<{ runs: Record<string, Figures>; timeline: string } | nu
 let asked = ''
 let asking = false
 let watchers = 0
+/** How many of the watchers show the accounts, which the server counts only on request. */
+let accountants = 0
+/** An audience asks less often, because the server counts again for each request. */
+const everyMs = $derived(EVERY_MS * (session.owner ? 1 : Math.ceil((run.state?.viewers || 1) / 10)))
 /** Changes with the compared runs, and with each jump in time. */
 const timeline = $derived([run.state?.jumps, ...comparison.runs.map(({ session }) => session)].join())
 
 /** Fetches the metrics, unless a request is under way or this moment has been fetched already. */
 async function ask(): Promise<void> {
-  const [moment, before] = [[run.state?.t, run.state?.events, timeline].join(), timeline]
+  const [moment, before] = [[run.state?.t, run.state?.events, timeline, accountants].join(), timeline]
   if (moment === asked || asking) return
   ;[asked, asking] = [moment, true]
   try {
-    answer = { runs: (await api.comparison(run.session)).runs, timeline: before }
+    answer = { runs: (await api.comparison(run.session, accountants > 0)).runs, timeline: before }
   } catch {
     asked = '' // the next try may do better
   }
@@ -31,15 +36,17 @@ async function ask(): Promise<void> {
 }
 
 /** Keeps the metrics up to date. Call it in an effect, and return its result. */
-export function watchFigures(everyMs = EVERY_MS): () => void {
+export function watchFigures({ accounts = false } = {}): () => void {
   void timeline
   untrack(() => {
     if (!watchers++) [answer, asked] = [null, '']
+    accountants += Number(accounts)
     void ask()
   })
   const timer = setInterval(() => void ask(), everyMs)
   return () => {
     watchers--
+    accountants -= Number(accounts)
     clearInterval(timer)
   }
 }

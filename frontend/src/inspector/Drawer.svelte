@@ -1,12 +1,12 @@
 <!--
-  Shows the drawer, with tabs for the selection, the messages in flight, the events, the totals, a comparison's
+  Shows the drawer, with tabs for the selection, the messages in flight, the events, the totals, the
   metrics and the details of *Why?*.
 -->
 <script lang="ts">
   import InFlight from '../code/flight/InFlight.svelte'
   import Figures from '../compare/Figures.svelte'
   import { run } from '../run/run.svelte'
-  import { comparison } from '../state/comparison.svelte'
+  import { comparison, hasMetrics } from '../state/comparison.svelte'
   import { titleOf } from '../state/node'
   import { ui, type DrawerTab } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -37,7 +37,7 @@
       ['flight', !run.real && 'In flight'],
       ['events', 'Events'],
       ['totals', 'Totals'],
-      ['metrics', comparison.compares && 'Metrics'],
+      ['metrics', (hasMetrics(run) || ui.drawer === 'metrics') && 'Metrics'],
     ]
     return all.filter((tab): tab is [DrawerTab, string] => tab[1] !== false)
   })

@@ -82,7 +82,7 @@ function lookCommands(): Command[] {
       },
       tab('Events', 'events', 'log history'),
       totals,
-      comparison.compares && tab('Metrics', 'metrics', 'comparison results'),
+      !run.real && tab('Metrics', 'metrics', 'comparison results causes missed deliveries lost bytes layers'),
       ...panes.options.map(pane),
       { label: 'Zoom in', icon: 'plus', words: 'larger', does: zoomIn },
       { label: 'Zoom out', icon: 'minus', words: 'smaller', does: zoomOut },

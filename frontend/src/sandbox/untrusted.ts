@@ -42,6 +42,7 @@ const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
   [/^\/sessions\/.*\/in-flight$/, 'InFlight'],
   [/^\/sessions\/.*\/link$|^\/moments$/, 'SharedLink'],
   [/^\/sessions\/.*\/messages$/, 'LayerMessages'],
+  [/^\/sessions\/.*\/optimum$/, 'OptimalRoute'],
   [/^\/sessions\/.*\/origin$/, 'Origin'],
   [/^\/sessions\/.*\/(report|scenario)$/, { map: 'unknown' }],
   [/^\/sessions\/.*\/step$/, 'StepTrace'],
@@ -112,7 +113,7 @@ export function readBody(text: string, path: string, ok: boolean): unknown {
   const route = path.replace(/^\/api|\?.*/g, '')
   check(body, ok ? BODIES.find(([pattern]) => pattern.test(route))?.[1] : { fields: { error: 'Problem' } })
   if (ok && path === '/api/sessions') return { ...(body as Created), id: ownId((body as Created).id) }
-  if (ok && path.endsWith('/comparison')) {
+  if (ok && route.endsWith('/comparison')) {
     const runs = Object.entries((body as ComparisonFigures).runs)
     return { runs: Object.fromEntries(runs.map(([id, figures]) => [ownId(id), figures])) }
   }

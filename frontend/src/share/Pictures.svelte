@@ -46,8 +46,8 @@
   <progress max={CLIP_S} value={CLIP_S - clip.left} aria-label="Recording"></progress>
 {/if}
 <p class="help">
-  The map as you see it now, with its legend, the chart of a repair, and the air view if that is open. Its
-  title is your question, or else the story line.
+  The map as you see it now, with its legend, the chart of a repair, and the air view or the misses and bytes
+  of <i>Metrics</i> if they are open. Its title is your question, or else the story line.
   {#if type === null}
     This browser cannot record a clip. Firefox, Chrome, Edge and Safari can, in a recent version.
   {:else if clip.left === null}

@@ -13,7 +13,7 @@ import { boxPainter, plainColor, type Painter, type Rect } from './boxes'
 
 /** What is never saved, such as the texts for screen readers. */
 const UNSAVED = '[data-unsaved], [role=tooltip], .aloud'
-/** Only the chart of a repair keeps these, because its bars and timers are buttons, and its icons mark the correct steps. */
+/** A repair's chart and the accounts keep these: their bars, timers and causes are buttons, and icons mark correct steps. */
 const CONTROLS = 'button, svg[viewBox]'
 
 /** Returns the lines into which the browser has broken a text. */
@@ -118,7 +118,9 @@ function copyOf(element: HTMLElement): Block {
   if (known?.key === key) return known.block
   const clone = element.cloneNode(true) as HTMLElement
   clone.querySelectorAll('select').forEach((select, k) => select.replaceWith(`\u00a0${choices[k]}`))
-  const leftOut = element.dataset.saved === 'repair' ? UNSAVED : `${UNSAVED}, ${CONTROLS}`
+  const leftOut = ['repair', 'accounts'].includes(element.dataset.saved ?? '')
+    ? UNSAVED
+    : `${UNSAVED}, ${CONTROLS}`
   clone.querySelectorAll(leftOut).forEach((part) => part.remove())
   // One more pixel makes up for the rounding of the width, which could break a line.
   clone.style.cssText += `;position:fixed;top:0;left:0;box-sizing:border-box;width:${element.clientWidth + 1}px;
@@ -145,7 +147,7 @@ export function savedChart(session: string): Block {
 }
 
 /** Returns the displayed elements with this value of `data-saved` one below the other, indented as on the page. */
-export function savedElements(part: 'air' | 'tint'): Block {
+export function savedElements(part: 'air' | 'accounts' | 'tint'): Block {
   const elements = [...document.querySelectorAll<HTMLElement>(`[data-saved=${part}]`)].filter(
     ({ clientWidth }) => clientWidth,
   )

@@ -80,7 +80,7 @@ export function pictureOf(question: string, least?: Bands): Block & Bands & { ti
     panels: maps.map(([map, shown]) => panelOf(map, shown, caption)),
     legend: legendOf(shownMaps),
     structures: [...overlays].flatMap((name) => OVERLAYS[name ?? ''] ?? []),
-    air: savedElements('air'),
+    air: savedElements(ui.drawer === 'metrics' ? 'accounts' : 'air'),
     tint: savedElements('tint'),
   }
   return { ...sheetOf(contents, readTheme(document.body), measure, least), title }

@@ -21,6 +21,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { panelKeeps } from '../state/panelKeys'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
+  import { optimum } from '../state/optimum.svelte'
   import { picked } from '../state/picked.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
@@ -165,6 +166,7 @@
     else if (ui.why !== null) ui.why = null
     else if (introduction.chapter && !sweepPage.sweep) void opening.skipIntroduction()
     else if (picked.message) picked.releaseMessage()
+    else if (optimum.bands) optimum.hide()
     else if (ui.drawer === 'selection') ui.drawer = null
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else if (ui.drawer) ui.drawer = null

@@ -1,6 +1,8 @@
 <!-- Shows the menu of a small screen, with the header's buttons and the tabs of the drawer. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { hasMetrics } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { DrawerTab } from '../state/openPanels.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
@@ -44,9 +46,9 @@
     {@render item('Set up a run', 'radio', () => (ui.setup = 'network'))}
     {@render item('Events', 'list', drawer('events'))}
     {@render item('Totals', 'traffic', drawer('totals'))}
-    {#if session.compared.length}
-      {@render item('Metrics', 'swap', drawer('metrics'))}
-      {#if session.owner}{@render item('End comparison', 'close', () => session.compare([]))}{/if}
+    {#if hasMetrics(run)}{@render item('Metrics', 'swap', drawer('metrics'))}{/if}
+    {#if session.compared.length && session.owner}
+      {@render item('End comparison', 'close', () => session.compare([]))}
     {/if}
   </div>
 {/if}

@@ -7,7 +7,6 @@ import { session } from '../run/session.svelte'
 import type { ComparedInfo, Stop } from '../wire/messages.gen'
 import { isBehind } from './behind'
 import { RunLanes } from './lanes'
-import { ui } from './openPanels.svelte'
 import { titlesOf } from './titles'
 
 const LANES_MS = 100
@@ -60,7 +59,6 @@ class Comparison {
       untrack(() => this.follow(compared))
     })
     $effect(() => (this.compares ? untrack(() => this.watch()) : undefined))
-    $effect(() => (this.compares ? () => ui.closeDrawer('metrics') : undefined))
     $effect(() => {
       const { selection, channel } = run
       for (const other of this.others.filter(({ welcomed }) => welcomed))
@@ -117,3 +115,7 @@ class Comparison {
 }
 
 export const comparison = new Comparison()
+
+/** Returns whether the drawer and the menu offer the metrics: for a comparison, or once something has been published. */
+export const hasMetrics = ({ real, publications }: Run): boolean =>
+  comparison.compares || (!real && publications.length > 0)

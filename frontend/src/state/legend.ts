@@ -4,6 +4,7 @@ import { MEANINGS } from '../canvas/legend'
 import type { Run } from '../run/run.svelte'
 import { LOSSES } from '../run/symbols'
 import { bands } from './bands.svelte'
+import { optimum } from './optimum.svelte'
 import { shownRoutes } from './shownRoutes.svelte'
 
 /** Whether a symbol belongs to a message, and so is drawn only for a moment. */
@@ -51,7 +52,8 @@ export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, 
     const ofRoutes = shownRoutes.of(shown)?.legend ?? []
     // The routing entries may give a symbol of the picture a more precise meaning.
     const own = picture.legend().filter(([symbol]) => !ofRoutes.some(([other]) => other === symbol))
-    return [...(bands.of(shown)?.legend ?? []), ...ofRoutes, ...own]
+    const band = optimum.of(shown)?.legend
+    return [...(band ? [band] : []), ...(bands.of(shown)?.legend ?? []), ...ofRoutes, ...own]
   })
   return all
     .filter(([, own], k) => all.findIndex(([, other]) => other === own) === k)

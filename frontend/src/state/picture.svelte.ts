@@ -16,6 +16,7 @@ import { theme } from '../util/theme.svelte'
 import type { SpecialNode } from '../wire/messages.gen'
 import { lossyLinksOf, markedPublication, statesOf } from './marks'
 import { ui } from './openPanels.svelte'
+import { optimum } from './optimum.svelte'
 import { picked } from './picked.svelte'
 import { sketches } from './sketches.svelte'
 
@@ -163,7 +164,11 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
     const paths = view()?.paths
     if (paths) paths.lingers = ui.parts ? Infinity : shown().hopScale
   })
-  $effect(() => view()?.setShade(bands.of(shown())?.shade ?? null))
+  $effect(() => {
+    const paths = view()?.paths
+    if (paths) paths.offered = optimum.publication
+  })
+  $effect(() => view()?.setShade(optimum.of(shown())?.shade ?? bands.of(shown())?.shade ?? null))
   $effect(() => view()?.setSketch(sketches.of(shown())))
   $effect(() => view()?.paths.choose(run.shownPublication ?? sketches.floodOf(shown())?.charted ?? null))
 }

@@ -17,12 +17,14 @@
   import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { optimum } from '../state/optimum.svelte'
   import { ruleStop } from '../state/ruleStop.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { undo, undoes } from '../state/timeActions'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
+  import { media } from '../util/media.svelte'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
@@ -72,7 +74,8 @@
   offerCaption('story', () => {
     if (!story) return null
     const text = said ? `${said.lead} ${said.text}`.trim() : belowText(story)
-    return { title: headlineText(story.main), text, publication: story.main.about?.number }
+    const title = `${headlineText(story.main)} ${optimum.sentence}`.trim()
+    return { title, text, publication: story.main.about?.number }
   })
 
   /** The air view explains how the flood of the sentence has spread, and why a publication was missed. */
@@ -82,6 +85,18 @@
     const isFlood = about && sketches.floodOf(run)?.textOf(about)
     return Boolean(isFlood) || run.publications.some((p) => missedBy(p).length)
   })
+
+  /** A lesson or a poll may ask for the optimum, and an optimal route would avoid a hidden fault. */
+  const hasOptimum = $derived(
+    story?.main.hasCost && ui.lesson === null && !session.poll && !run.hunting && !run.real,
+  )
+
+  /** The metrics say where the missed deliveries stopped. */
+  const leadsToCauses = $derived(
+    ui.drawer !== 'metrics' &&
+      !(ui.parts || ui.presenting || run.real || run.hunting || media.phone) &&
+      comparison.runs.some(({ publications }) => publications.some((p) => missedBy(p).length)),
+  )
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
   const undone = $derived(
@@ -155,6 +170,11 @@
   {#if story?.places && story.main.link}
     <button class="link offer" onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
   {/if}
+  {#if leadsToCauses}
+    <button class="link" title="Where the missed deliveries stopped" onclick={() => ui.openDrawer('metrics')}>
+      Causes
+    </button>
+  {/if}
   {#if leadsToAir}
     <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
   {/if}
@@ -194,6 +214,11 @@
     <p class="main" {@attach fitSentence}>
       {#if story}
         <span data-testid="sentence">{@render headline(story.main)}</span>
+        {#if hasOptimum}<Lazy
+            part={() => import('./OptimumLink.svelte')}
+            quiet
+            about={story.main.about}
+          />{/if}
         {#if story.main.link}
           <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
         {/if}
@@ -261,14 +286,14 @@
     color: var(--ink);
     overflow-wrap: anywhere;
   }
-  .main button {
+  .main :global(button) {
     color: var(--sub);
     font-weight: 600;
     white-space: nowrap;
     text-decoration: underline 1.5px;
     text-underline-offset: 0.16em;
   }
-  .main button:hover {
+  .main :global(button:hover) {
     color: var(--ink);
   }
   .second {

@@ -24,6 +24,7 @@ import type {
   MovementFile,
   NetworkFormat,
   NewSession,
+  OptimalRoute,
   Origin,
   Problem,
   Protocol,
@@ -323,7 +324,10 @@ export const api = {
     })
   },
   link: (id: string, options?: RequestInit) => json<SharedLink>(`/api/sessions/${part(id)}/link`, options),
-  comparison: (id: string) => json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison`),
+  comparison: (id: string, accounts = false) =>
+    json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison${accounts ? '?accounts=true' : ''}`),
+  optimum: (id: string, publication: number, signal: AbortSignal) =>
+    json<OptimalRoute>(`/api/sessions/${part(id)}/publications/${publication}/optimum`, { signal }),
   reportWarnings: (id: string) => json<WarningDetail[]>(`/api/sessions/${part(id)}/warnings`),
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),
   scenario: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/scenario`),
