@@ -141,13 +141,14 @@ test.describe('a sweep', () => {
 
     await page.getByRole('button', { name: 'Sweep' }).click()
     const questions = page.getByRole('region', { name: 'Ask about your run' }).getByRole('listitem')
-    await expect(questions.nth(1)).toContainText('PSVR 2 is tuned, but PSVR is not.')
+    await expect(questions.nth(1)).toContainText('Only PSVR 2 is tuned.')
     for (const k of [0, 1, 3]) await questions.nth(k).getByRole('heading').getByRole('button').click()
     await expect(questions).toHaveText([
       /How does loss affect delivery\?.*\d+ runs.*adds a publisher/s,
       /Which protocol heals fastest after this fault\?.*3 fails.*tuned PSVR delivers/s,
       /How does cost grow with size\?/,
       /Which failure hurts most\?.*\d+ runs.*fails in turn/s,
+      /Where do the deliveries and bytes go\?.*\d+ runs/s,
     ])
     await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()
     await page.getByRole('button', { name: /runs: How does loss affect delivery\?/ }).click()
@@ -190,6 +191,7 @@ test.describe('a sweep', () => {
       name: 'Who is cheapest?',
       base: small,
       axes,
+      metrics: ['missed_by', 'bytes_for'],
       goal,
       repetitions: 3,
       method: 'interpreted',
@@ -206,7 +208,9 @@ test.describe('a sweep', () => {
       await expect(finding).toHaveText(/^Fewest bytes sent: Flooding wins with/, { timeout: 200_000 })
       await expect(sentence).toContainText(/for\s*fewest bytes sent\s*with\s*95\s% delivered/)
       await expect(cells).toHaveCount(4)
-      await expect(explanation.getByRole('img')).toHaveAccessibleName(/Flooding.* delivered 100 %, met/)
+      await expect(explanation.getByTestId('cell-bars')).toHaveAccessibleName(
+        /Flooding.* delivered 100 %, met/,
+      )
       await cells.first().press('ArrowRight')
       await expect(cells.nth(2)).toBeFocused()
       await expect(explanation).toContainText(/Loss 95\s%.*Nobody meets the bound/is)
@@ -232,6 +236,23 @@ test.describe('a sweep', () => {
       await expect(explanation).toContainText('Flooding wins')
       expect(await violations(page)).toEqual([])
       await button('Show as a map').click()
+    })
+
+    await test.step('a cell and a chart stack the misses by cause and the bytes by layer', async () => {
+      const stacks = page.getByTestId('stacks')
+      await expect(explanation.getByTestId('stacks')).toContainText(/Flooding.*Publications/s)
+      await button('Stacks').click()
+      await page.reload()
+      await expect(finding).toContainText(
+        /Flooding’s bytes went to .*, and\s100\s% of its misses stopped at a loss/,
+      )
+      await button('Export').click()
+      const [download] = await Promise.all([page.waitForEvent('download'), button('This chart, SVG').click()])
+      expect(readFileSync(await download.path(), 'utf8')).toMatch(/went to.*by layer.*by cause/s)
+      await button('Show as text').click()
+      await expect(stacks.getByRole('row', { name: /^All 0\.0 %/ })).toBeVisible()
+      expect(await violations(page)).toEqual([])
+      await page.goto(`/sweep/${id}`)
     })
 
     await test.step('a changed goal simulates nothing, and survives a reload and a visit to Play', async () => {

@@ -95,13 +95,11 @@ export function parseView(
   ]
     .filter(Boolean)
     .join(' ')
+  const kinds = chartsOf(dims, first.chart === 'map', metrics).map(([kind]) => kind)
+  const chart = among('chart', kinds, first.chart)
   return {
     view: {
-      chart: among(
-        'chart',
-        chartsOf(dims, first.chart === 'map').map(([kind]) => kind),
-        first.chart,
-      ),
+      chart,
       metric: metric ?? first.metric,
       x: among('x', keys, first.x),
       series: among('series', ['', ...keys], first.series),
@@ -110,7 +108,7 @@ export function parseView(
       logX: log.includes('x'),
       logY: log.includes('y'),
       dots: among('dots', ['on', 'off'], first.dots ? 'on' : 'off') === 'on',
-      relative,
+      relative: chart === 'stacks' ? undefined : relative,
       ...(goal && { goal }),
     },
     run: Number.isInteger(run) && run >= 0 ? run : null,

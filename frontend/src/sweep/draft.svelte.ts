@@ -29,6 +29,7 @@ import {
   withDeliveryRatio,
 } from './measures'
 import { candidates, editable, inProportion, proposal, withFirst } from './proposals'
+import { totalOf } from './stacks/families'
 import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic } from './traffic'
 
@@ -374,7 +375,7 @@ export class Draft {
   lead(name: string, others: readonly string[] = this.measured): void {
     this.metrics = importantFirst([name], withDeliveryRatio([...others, name], this.protocol))
     if (this.goal && !this.revised && metricOf(this.goal) !== name)
-      this.goal = withMetric(this.goal, measureOf(name, this.protocol))
+      this.goal = withMetric(this.goal, measureOf(totalOf(name), this.protocol))
     const chart = new URLSearchParams(this.chart)
     chart.delete('y')
     this.chart = chart.toString()

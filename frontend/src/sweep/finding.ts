@@ -91,7 +91,7 @@ function unhealedOf(cells: readonly Cell[], { title }: Measure): Answer | null {
 }
 
 /** Adds the values that the chart holds fixed to a headline. */
-const withHeld = (found: Answer, { held }: Shown): Answer =>
+export const withHeld = (found: Answer, { held }: Pick<Shown, 'held'>): Answer =>
   held?.length ? { ...found, headline: `${found.headline} (${held.join(', ')})` } : found
 
 /** Returns another headline, with the headline that was `found` among the details. */
@@ -216,14 +216,15 @@ export function caption(
     table: '',
     map: '',
     winners: '',
+    stacks: 'Each bar shows the means of its runs.',
   }
   const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
   const first = [base, ...held].filter(Boolean).join(', ')
   return [
     first && `${capitalise(first)}.`,
     how[view.chart],
-    view.dots && view.chart !== 'heat' && view.chart !== 'table' && 'Each dot is one run.',
-    biasNote(cells),
+    view.dots && !['heat', 'table', 'stacks'].includes(view.chart) && 'Each dot is one run.',
+    view.chart !== 'stacks' && biasNote(cells),
   ]
     .filter(Boolean)
     .join(' ')

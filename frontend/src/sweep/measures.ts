@@ -6,6 +6,7 @@ import { METRICS } from '../wire/metrics.gen'
 import { REMOVED_METRICS } from '../wire/removedMetrics.gen'
 import { isObject, formatNumber, plainAxes } from './document'
 import type { SweepDocument } from './document'
+import { familyNamed, familyOfPart } from './stacks/families'
 
 export interface Measure {
   name: string
@@ -80,13 +81,16 @@ export function measureOf(
   if (!members && member)
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
-  // Of the bytes by traffic, only those of publications depend on who is reached.
-  const of_delivered = rest.of_delivered && member !== 'upkeep'
+  const part = familyOfPart(name)?.parts.find(({ metric }) => metric === name)
+  const words = (): string => part?.title.toLowerCase() ?? memberTitle(members, member || name, protocol)
+  // Of the bytes by layer, only those of publications depend on who is reached.
+  const isOverhead = family === 'bytes_for' && !['', 'publications', 'other'].includes(member)
+  const of_delivered = rest.of_delivered && !isOverhead
   return {
     ...rest,
     name,
     of_delivered,
-    title: own?.title || title.replace('{}', () => memberTitle(members, member || name, protocol)),
+    title: own?.title || (familyNamed(name)?.title ?? title.replace('{}', words)),
     unit: own?.unit ?? rest.unit,
   }
 }
@@ -139,6 +143,8 @@ export const MISSED_WHILE_HEALING = 'missed_while_healing'
 export const DELIVERY_RATIO = 'delivery_ratio'
 /** The metric that counts unreachable subscribers too. */
 export const REACH = 'delivery_of_published'
+
+export const isOptimum = (name: string): boolean => name === 'optimum' || name === 'optimum_per_publication'
 
 /** Adds the delivery ratio to the metrics if any of them depends on how many deliveries there were. */
 export const withDeliveryRatio = (names: readonly string[], protocol: Protocol | null = null): string[] =>

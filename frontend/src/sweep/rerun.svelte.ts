@@ -12,6 +12,7 @@ import { goalAlong, seedsForGoal } from './draftGoal'
 import { goalFragment } from './goal/goalUrl'
 import { hasEnded } from './progressSocket'
 import type { View } from './results'
+import { familyNamed, totalOf } from './stacks/families'
 
 const FEWEST_SEEDS = 12
 
@@ -102,8 +103,9 @@ export class Rerun {
           : draft.fragment,
     )
     const metric = wanted ?? view?.metric
-    if (draft.isRevised && metric) chart.set('y', metric)
-    if (wanted && (view?.chart === 'map' || view?.chart === 'winners')) chart.set('chart', 'lines')
+    if (draft.isRevised && metric) chart.set('y', totalOf(metric))
+    if (wanted && familyNamed(wanted)) chart.set('chart', 'stacks')
+    else if (wanted && ['map', 'winners', 'stacks'].includes(view?.chart ?? '')) chart.set('chart', 'lines')
     this.starting = true
     await result.attempt(async () => {
       const job = await (draft.isRevised

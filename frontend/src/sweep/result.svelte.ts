@@ -28,7 +28,14 @@ import { metricOf } from './goal/goal'
 import { shownGoal } from './goal/shownGoal'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { filledIn } from '../run/automatic'
-import { measureOf, defaultMeasures, importantFirst, successorOf, protocolsOnAxes } from './measures'
+import {
+  measureOf,
+  defaultMeasures,
+  importantFirst,
+  isOptimum,
+  successorOf,
+  protocolsOnAxes,
+} from './measures'
 import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
@@ -39,6 +46,8 @@ import { parseView, formatView } from './chartUrl'
 import { relativeTo, type Measured } from './relative'
 import { Rerun } from './rerun.svelte'
 import { RunSession } from './runSession.svelte'
+import { familiesAmong, familyNamed, totalOf } from './stacks/families'
+import { placesOf, stackOf } from './stacks/stacks'
 import { worstRun } from './worst'
 
 /** The server thins out more dots. */
@@ -69,7 +78,7 @@ export class Result {
   refusal = $state('')
   view = $state.raw<View | null>(null)
   chart = $state.raw<DrawnChart | null>(null)
-  /** What is drawn instead of a chart: the failure map or the winner map. */
+  /** What is drawn instead of a chart: the failure map, the winner map or the stacks. */
   picture = $state.raw<Exportable | null>(null)
   readonly decisions = new Decisions(() => this.id)
   /** Address of this result with the present chart. */
@@ -116,10 +125,11 @@ export class Result {
   readonly metrics = $derived.by(() => {
     const there = Object.keys(this.summary?.points[0]?.metrics ?? {})
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)
-    return importantFirst(
-      wanted.map((name) => (there.includes(name) ? name : successorOf(name, this.document?.method))),
-      there,
+    const named = wanted.map((name) =>
+      there.includes(name) ? name : successorOf(totalOf(name), this.document?.method),
     )
+    const parts = wanted.flatMap((name) => familyNamed(name)?.parts.map(({ metric }) => metric) ?? [])
+    return importantFirst([...new Set([...named, ...parts])], there)
   })
   private readonly compared = $derived(protocolsOnAxes(this.document?.axes ?? [], this.protocols))
   /** The chart's metric as the sweep recorded it, with the server's summary or a summary of the first runs. */
@@ -147,6 +157,14 @@ export class Result {
       ? cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
       : [],
   )
+  /** The recorded families of metrics, beginning with the family of the chart's metric. */
+  readonly families = $derived(familiesAmong(this.metrics, this.view?.metric))
+  /** Empty unless the chart shows stacks. */
+  readonly stacks = $derived.by(() => {
+    if (!this.summary?.points.length || this.view?.chart !== 'stacks') return []
+    const places = placesOf(this.summary, this.dims, this.view)
+    return this.families.map((family) => stackOf(family, places))
+  })
   /** The dimensions that the chart shows. */
   readonly shown = $derived.by(() => {
     const roles = this.view && rolesOf(this.view)
@@ -206,7 +224,10 @@ export class Result {
 
   /** The title and the unit of a column, which may be a metric that one of the sweep's protocols defines. */
   measureOf(name: string): Measure {
-    return measureOf(name, this.protocol, this.compared)
+    const measure = measureOf(name, this.protocol, this.compared)
+    const isBound =
+      isOptimum(name) && this.summary?.points.some(({ metrics }) => metrics['approximate_optima']?.max)
+    return isBound ? { ...measure, title: `${measure.title} (at most)` } : measure
   }
 
   /** The dimension of this path. */

@@ -4,10 +4,11 @@ import type { Job } from '../wire/messages.gen'
 import { answer, type Answer } from './answer'
 import { rangeText } from './automatic'
 import { valueName } from './dimensions'
-import { findingOf, provisional, verdictOf } from './finding'
+import { findingOf, provisional, verdictOf, withHeld } from './finding'
 import { notComparable } from './incomparable'
 import type { Result } from './result.svelte'
 import { cellsOf, fixedAxes, obstacleOf } from './results'
+import { stacksAnswer } from './stacks/stacks'
 
 /** Returns the engine's verdict if the view has a goal, and otherwise a finding about all points. */
 export function headlineOf(result: Result): Answer {
@@ -17,6 +18,14 @@ export function headlineOf(result: Result): Answer {
   const held = (view ? fixedAxes(view, dims) : [])
     .filter(({ dim }) => dim.values.length > 1)
     .map(({ dim, at }) => valueName(dim, at))
+  if (view?.chart === 'stacks') {
+    const found = result.stacks[0]?.bars.length ? withHeld(stacksAnswer(result.stacks), { held }) : null
+    return (
+      provisional(found ?? answer('Nothing is measured yet'), progress) ??
+      found ??
+      answer('The summary lacks these points')
+    )
+  }
   const whole = view && shownSummary ? cellsOf(shownSummary, dims, view, result.document?.compare, []) : []
   return findingOf({ cells, whole, measure, ...shown, progress, held, relative })
 }

@@ -13,14 +13,17 @@ import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
 import { metricOf } from './goal/goal'
+import { familiesAmong, familyNamed } from './stacks/families'
 import { standingsFor } from './standing'
 import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
-export type ChartKind = 'winners' | 'map' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
+export type ChartKind =
+  'winners' | 'map' | 'stacks' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
 const CHARTS: readonly (readonly [ChartKind, string])[] = [
   ['winners', 'Winner map'],
   ['map', 'Map'],
+  ['stacks', 'Stacks'],
   ['lines', 'Lines'],
   ['box', 'Boxes'],
   ['histogram', 'Histogram'],
@@ -30,10 +33,18 @@ const CHARTS: readonly (readonly [ChartKind, string])[] = [
 ]
 
 /** Returns the kinds of chart that a sweep has. `hasFailureMap`: every node fails in turn. */
-export const chartsOf = (dims: readonly Dimension[], hasFailureMap: boolean): typeof CHARTS =>
-  CHARTS.filter(([kind]) =>
-    kind === 'winners' ? dims.some(({ values }) => values.length > 1) : kind !== 'map' || hasFailureMap,
-  )
+export function chartsOf(
+  dims: readonly Dimension[],
+  hasFailureMap: boolean,
+  metrics: readonly string[],
+): typeof CHARTS {
+  const isPossible: Partial<Record<ChartKind, boolean>> = {
+    winners: dims.some(({ values }) => values.length > 1),
+    map: hasFailureMap,
+    stacks: familiesAmong(metrics).length > 0,
+  }
+  return CHARTS.filter(([kind]) => isPossible[kind] ?? true)
+}
 
 /** The value of an axis to which a chart relates the other values: the key of the axis, and an index. */
 export interface Reference {
@@ -142,7 +153,8 @@ const MOST_LINES = 6
 
 /**
  * Returns the initial chart settings: the longest numeric axis along x, and the compared axis as series. A compared axis
- * with too many values goes along x instead. A sweep with a goal opens with its winner map.
+ * with too many values goes along x instead. A sweep with a goal opens with its winner map, and a sweep that names a
+ * family of metrics first opens with its stacks.
  */
 export function defaultView(
   document: SweepDocument,
@@ -157,7 +169,7 @@ export function defaultView(
   const series = (compared === x ? undefined : compared) ?? others.find((d) => d.values.length <= MOST_LINES)
   const log = x !== undefined && isLog(document, x.key)
   return {
-    chart: document.goal ? 'winners' : 'lines',
+    chart: document.goal ? 'winners' : familyNamed(document.metrics[0]) ? 'stacks' : 'lines',
     metric: document.goal ? metricOf(document.goal) : (metrics[0] ?? ''),
     x: x?.key ?? '',
     series: series?.key ?? '',

@@ -69,7 +69,7 @@ export interface Scale {
 }
 
 export interface ChartSpec {
-  kind: Exclude<ChartKind, 'table' | 'map' | 'winners'>
+  kind: Exclude<ChartKind, 'table' | 'map' | 'winners' | 'stacks'>
   /** The title and the unit of the measure. */
   title: string
   unit: string
@@ -135,8 +135,7 @@ export function specOf(given: Given): ChartSpec {
   const unit = measure.unit === '%' ? 100 : 1 / size
   const outcome = name ? `${measure.title} (${name})` : measure.title
   const place = (cell: Cell): number => (x ? (x.numeric ? numberAt(x, cell.xi) : cell.xi) : 0)
-  const kind =
-    view.chart === 'table' || view.chart === 'map' || view.chart === 'winners' ? 'lines' : view.chart
+  const kind = (['box', 'histogram', 'ecdf', 'heat'] as const).find((own) => own === view.chart) ?? 'lines'
   const spec: ChartSpec = {
     kind,
     title: measure.title,

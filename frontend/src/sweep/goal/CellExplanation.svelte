@@ -8,6 +8,8 @@
   import { asPercent, isShare } from '../dimensions'
   import { withoutBreaks } from '../measures'
   import type { Result } from '../result.svelte'
+  import StackedBars from '../stacks/StackedBars.svelte'
+  import { stackOf } from '../stacks/stacks'
   import { extended } from './extension'
   import { openCell } from './openCell'
   import { rivalsOf } from './rivals'
@@ -35,6 +37,19 @@
     const unexplained = best.filter(({ bounds }) => bounds.every(({ state }) => state !== 'missed'))
     return new Set([...cell.notes, ...unexplained.flatMap(({ obstacle }) => obstacle ?? [])])
   })
+
+  let isText = $state(false)
+  const stacks = $derived.by(() => {
+    const points = new Map(result.summary?.points.map((point) => [point.point, point]))
+    const places = results.flatMap((choice) => {
+      const point = points.get(Math.floor(choice.run / (result.document?.repetitions ?? 1)))
+      return point ? { point, row: labelOf(choice), column: '', protocol: '' } : []
+    })
+    return places.length ? result.families.map((family) => stackOf(family, places)) : []
+  })
+  const colors = $derived(
+    new Map(decision.choices.map(({ label, name }) => [label, paint.colors.get(name)!])),
+  )
 
   function valueText(path: string, value: number): string {
     return isShare(path) ? asPercent(value) : `${formatNumber(value)} ${result.dim(path)?.unit ?? ''}`.trim()
@@ -84,6 +99,14 @@
     </div>
   {/each}
   {#each notes as note (note)}<p class="note">{note}</p>{/each}
+  {#if stacks.length}
+    <StackedBars {stacks} palette={paint.palette} {colors} {isText} />
+    <p class="help">
+      <button class="link" onclick={() => (isText = !isText)}>
+        Show the stacks as {isText ? 'bars' : 'text'}
+      </button>
+    </p>
+  {/if}
   {#if rivals[0]}
     <footer>
       <button class="outline" disabled={opening.busy} onclick={() => void openCell(result, decision, cell)}>

@@ -3,6 +3,7 @@ import type { SweepGoal } from '../../wire/messages.gen'
 import type { Draft } from '../draft.svelte'
 import { firstGoal, seedsForGoal } from '../draftGoal'
 import { DELIVERY_RATIO, measureOf } from '../measures'
+import { totalOf } from '../stacks/families'
 import { metricOf } from './goal'
 
 /** Adds a goal: the best value of the chosen metric or else the fewest bytes, among the choices that deliver enough. */
@@ -11,7 +12,7 @@ export function addGoal(draft: Draft): void {
   const delivers = protocol?.services.includes('publish') ?? false
   // The best delivery ratio would make the bound on delivery pointless.
   const metric = metrics.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
-  setGoal(draft, firstGoal(axes, compare, measureOf(metric, protocol), delivers))
+  setGoal(draft, firstGoal(axes, compare, measureOf(totalOf(metric), protocol), delivers))
 }
 
 /** Changes the goal, whose metric comes first. The seeds rise to the number that it needs. */

@@ -2,7 +2,7 @@
 import type { SweepGoal } from '../../wire/messages.gen'
 import type { Dimension } from '../dimensions'
 import { pathOf, pathsOf, type SweepDocument } from '../document'
-import type { Measure } from '../measures'
+import { isOptimum, type Measure } from '../measures'
 import type { View } from '../results'
 import { metricOf, withMetric } from './goal'
 
@@ -33,9 +33,11 @@ export function shownGoal(
   measure: Measure,
 ): SweepGoal | null {
   const isMap = view.chart === 'winners'
-  if (view.relative && !isMap) return null
+  if (view.chart === 'stacks' || (view.relative && !isMap)) return null
   const given = view.goal ?? document.goal
   if (given && (isMap || metricOf(given) === measure.name)) return { ...given, bounds: given.bounds ?? [] }
+  // An optimum belongs to the network, so nobody wins it.
+  if (!isMap && isOptimum(measure.name)) return null
   const axis = comparedAxis(document, dims, isMap)
   const choose = given?.choose ?? (axis && [axis.key])
   return choose ? withMetric({ bounds: [], choose }, measure) : null

@@ -18,8 +18,10 @@
     return maps.held.filter((axis) => !hasAll || axis !== maps.compared)
   })
   const kinds = $derived(
-    chartsOf(result.dims, maps.axis !== null).filter(([kind]) =>
-      maps.isShown ? ['winners', 'map', 'table'].includes(kind) : kind !== 'heat' || result.dims.length > 1,
+    chartsOf(result.dims, maps.axis !== null, result.metrics).filter(([kind]) =>
+      maps.isShown
+        ? ['winners', 'map', 'stacks', 'table'].includes(kind)
+        : kind !== 'heat' || result.dims.length > 1,
     ),
   )
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')
@@ -28,13 +30,13 @@
 
   const many = $derived(result.dims.length > 1)
   const isNumeric = $derived(result.dim(view.x)?.numeric ?? false)
-  const inRows = $derived(view.chart === 'lines' && !isNumeric)
-  const hasScales = $derived(view.chart !== 'heat' && view.chart !== 'table')
+  const inRows = $derived(view.chart === 'stacks' || (view.chart === 'lines' && !isNumeric))
+  const hasScales = $derived(!['heat', 'table', 'stacks'].includes(view.chart))
   /** The values that can be the reference: the values of the series, of x, and of the present reference's axis. */
   const references = $derived(
     [...new Set([roles.series, roles.x, view.relative?.key])].flatMap((key) => {
       const dim = result.dim(key)
-      if (!dim || dim.values.length < 2) return []
+      if (!dim || dim.values.length < 2 || view.chart === 'stacks') return []
       return dim.names.slice(0, MOST_OPTIONS).map((_, at) => ({ key: dim.key, at, name: valueName(dim, at) }))
     }),
   )
@@ -45,6 +47,8 @@
     if (kind === 'map')
       return result.setView({ chart: kind, metric: result.metrics[0] ?? '', relative: undefined })
     if (kind === 'winners') return result.setView({ chart: kind, relative: undefined })
+    if (kind === 'stacks')
+      return result.setView({ chart: kind, metric: result.families[0]!.total, relative: undefined })
     // A heat map needs a second axis. A distribution has no x axis, so the rows of dots become its series.
     const other = result.dims.find((d) => d.key !== view.x)?.key
     const distribution = kind === 'histogram' || kind === 'ecdf'

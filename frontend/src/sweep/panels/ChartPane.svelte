@@ -17,6 +17,7 @@
   import { formula, unpaired } from '../relativeText'
   import type { Result } from '../result.svelte'
   import { headlineOf, settingOf, whyEmpty } from '../resultText'
+  import StacksPane from '../stacks/StacksPane.svelte'
   import { unmeasuredNote } from '../unmeasured'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
@@ -34,6 +35,8 @@
   const subject = $derived(maps.protocolName ?? result.protocol?.title ?? 'the protocol')
   const { goal, decisions } = $derived(result)
   const isWinnerMap = $derived(view?.chart === 'winners')
+  const isStacked = $derived(view?.chart === 'stacks')
+  let isText = $state(false)
   const finding = $derived(
     map
       ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
@@ -41,7 +44,7 @@
   )
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const base = $derived(settingOf(result, seeds))
-  const drawn = $derived(view?.dots ? dots : null)
+  const drawn = $derived(view?.dots && !isStacked ? dots : null)
   const averaged = $derived(relative ? formula(relative) : averaging(measure, cells, seeds))
   const under = $derived(
     map
@@ -52,9 +55,13 @@
   )
   const thinned = $derived.by(() => {
     if (relative) return unpaired(cells, shown, progress, relative, result.document?.repetitions ?? 0)
-    return view && dots ? leftOut(dots, result.summary, view) : ''
+    return view && dots && !isStacked ? leftOut(dots, result.summary, view) : ''
   })
-  const isEmpty = $derived(!result.shownSummary?.points.length && !(isWinnerMap && decisions.shown))
+  const isEmpty = $derived(
+    isStacked
+      ? !result.stacks.length
+      : !result.shownSummary?.points.length && !(isWinnerMap && decisions.shown),
+  )
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
   const caveats = $derived.by(() => {
@@ -75,7 +82,7 @@
       thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
-      biasNote(cells),
+      !isStacked && biasNote(cells),
       unmeasuredNote(cells, measure, shown),
     ]
       .filter(Boolean)
@@ -119,6 +126,9 @@
       </div>
     </Popover>
   {/if}
+  {#if isStacked && !isEmpty}
+    <button class="link" onclick={() => (isText = !isText)}>Show as {isText ? 'bars' : 'text'}</button>
+  {/if}
   {@render children()}
 </SweepStatus>
 {#if result.paper}<p class="help"><PaperSource paper={result.paper} /></p>{/if}
@@ -156,6 +166,17 @@
       {result}
       {map}
       {subject}
+      title={finding.headline}
+      caption="{details} {under} Engine {job?.engine}."
+    />
+  </div>
+{:else if isStacked}
+  {#if gaps}<p class="help">{gaps}</p>{/if}
+  <div class="figure stacked">
+    <StacksPane
+      {result}
+      {paint}
+      {isText}
       title={finding.headline}
       caption="{details} {under} Engine {job?.engine}."
     />
@@ -209,6 +230,14 @@
     align-items: center;
     justify-content: center;
     overflow-wrap: anywhere;
+  }
+  .stacked {
+    min-height: 250px;
+  }
+  @media (width < 960px) {
+    .stacked {
+      flex: 1 0 auto;
+    }
   }
   /* On a phone, panels stand below each other, and a table scrolls with the page. */
   @media (width <= 640px) {

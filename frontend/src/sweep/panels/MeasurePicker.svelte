@@ -5,6 +5,7 @@
   import Icon from '../../ui/Icon.svelte'
   import type { Draft } from '../draft.svelte'
   import { measureOf, measuresOf, protocolsOnAxes } from '../measures'
+  import { byFamily } from '../stacks/families'
 
   interface Props {
     draft: Draft
@@ -18,7 +19,9 @@
   let open = $state(false)
   const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
   const listed = $derived(
-    measuresOf(draft.protocol, draft.measurable, compared).filter(({ name }) => !recorded.includes(name)),
+    measuresOf(draft.protocol, byFamily(draft.measurable, draft.measured), compared).filter(
+      ({ name }) => !recorded.includes(name),
+    ),
   )
   const groups = $derived(
     [

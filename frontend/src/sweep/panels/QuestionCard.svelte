@@ -30,14 +30,17 @@
   const { document, varies, notes } = $derived(question)
   // Without a summary, the card keeps its illustration, and the result page reports what is wrong.
   // Bars of the summary's means would ignore the map's rule against noise, so that card keeps its illustration too.
+  // So does a question with two axes.
   const summary = $derived(
-    answer && !failureAxisOf(document) ? sweepsApi.summary(answer).catch(() => null) : null,
+    answer && document.axes.length === 1 && !failureAxisOf(document)
+      ? sweepsApi.summary(answer).catch(() => null)
+      : null,
   )
   const untuned = $derived(untunedNote(document))
   const edit = (): void => draft.copyDocument(document, 'A ready question')
 </script>
 
-<Fold title={document.name} note={untuned && 'PSVR\u00a02 is tuned, but PSVR is not.'}>
+<Fold title={document.name} note={untuned && 'Only PSVR\u00a02 is tuned.'}>
   {#snippet action()}
     <StartButton
       title={document.name}

@@ -10,6 +10,7 @@
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
   import { Launcher } from '../launcher.svelte'
+  import { accountsQuestion } from '../questions/accounts'
   import { answerTo, rememberSweep } from '../questions/answered'
   import { CHOICE_QUESTION, choiceQuestion } from '../questions/choice'
   import { failureQuestion, whyNoFailures } from '../questions/failure'
@@ -62,6 +63,7 @@
       return {
         questions: questionsAbout(whole),
         choice: choiceQuestion(whole),
+        accounts: accountsQuestion(whole),
         noFailures,
         failure: noFailures ? null : failureQuestion(whole),
       }
@@ -70,10 +72,11 @@
   const ready = $derived(built.missing.length ? null : built.result)
   const questions = $derived(ready?.questions ?? [])
   const noFailures = $derived(ready?.noFailures)
-  // Only the web UI draws the map, so edited code, which is swept on the command line, does not get this question.
+  // Only the web UI draws the map and the stacks, so edited code, which is swept on the command line, lacks these questions.
   const offered = $derived([
     ...questions,
     ...(ready?.failure && hasTimes(ready.failure) ? [ready.failure] : []),
+    ...(ready?.accounts && hasTimes(ready.accounts) ? [ready.accounts] : []),
   ])
   const usesThisNetwork = ({ document: { base } }: Question): boolean =>
     !isMobile(base) && base.topology === (written ?? run.scenario?.topology)

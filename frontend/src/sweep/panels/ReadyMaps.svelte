@@ -19,9 +19,7 @@
 <section aria-label={TITLE} {...launcher.preparing(refused)}>
   <header>
     <h2>{TITLE}</h2>
-    <p class="mute">
-      A cell names the cheapest protocol that delivers 95&nbsp;%, and its lead. “?” is unclear.
-    </p>
+    <p class="mute">Cheapest protocol delivering 95&nbsp;%, and its lead. “?” is unclear.</p>
   </header>
   <ErrorMessage problem={launcher.problem} />
   <ul>

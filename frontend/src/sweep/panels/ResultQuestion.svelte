@@ -3,6 +3,7 @@
   import type { SweepDocument } from '../document'
   import { withMetric } from '../goal/goal'
   import type { Result } from '../result.svelte'
+  import { familyNamed, totalOf } from '../stacks/families'
   import AutomaticNote from './AutomaticNote.svelte'
   import RunOffer from './RunOffer.svelte'
   import Sentence from './Sentence.svelte'
@@ -10,15 +11,19 @@
 
   let { result, stored }: { result: Result; stored: SweepDocument } = $props()
   const { draft } = $derived(result)
-  const metric = $derived(result.wanted ?? (result.view?.metric || result.metrics[0]) ?? 'all_transmissions')
+  const shown = $derived(result.stacks[0]?.family.name ?? result.view?.metric)
+  const metric = $derived(result.wanted ?? (shown || result.metrics[0]) ?? 'all_transmissions')
+  const recorded = $derived([...result.families.map(({ name }) => name), ...result.metrics])
   let root = $state<HTMLElement>()
 
   function measure(name: string): void {
-    result.wanted = result.metrics.includes(name) ? null : name
+    result.wanted = recorded.includes(name) ? null : name
     draft.metrics = stored.metrics
     if (result.wanted) draft.lead(name, stored.metrics.length ? stored.metrics : result.metrics)
-    // The map has no other metric.
-    else if (result.view?.chart === 'map' && name !== result.metrics[0])
+    else if (familyNamed(name))
+      result.setView({ metric: totalOf(name), chart: 'stacks', relative: undefined })
+    // The map and the stacks have no other metric.
+    else if (result.view?.chart === 'stacks' || (result.view?.chart === 'map' && name !== result.metrics[0]))
       result.setView({ metric: name, chart: 'lines' })
     else if (result.view?.chart === 'winners' && result.goal)
       result.setGoal(withMetric(result.goal, result.measureOf(name)))
@@ -33,13 +38,7 @@
 </script>
 
 <div class="question" bind:this={root}>
-  <Sentence
-    {draft}
-    {metric}
-    isMap={result.maps.isShown && !result.wanted}
-    recorded={result.metrics}
-    onmeasure={measure}
-  />
+  <Sentence {draft} {metric} isMap={result.maps.isShown && !result.wanted} {recorded} onmeasure={measure} />
   <AutomaticNote ranges={result.summary?.automatic ?? {}} fields={draft.fields} />
   <UntunedNote document={stored} />
   {#if draft.isRevised}

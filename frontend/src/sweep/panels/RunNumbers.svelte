@@ -5,6 +5,7 @@
   import { titleWithUnit, formatMeasure } from '../measures'
   import { rankOf } from '../results'
   import type { Result } from '../result.svelte'
+  import { familyOfPart } from '../stacks/families'
   import { shareText } from '../standing'
   import Seeds from './Seeds.svelte'
 
@@ -35,7 +36,7 @@
   })
   const figures = $derived(
     Object.entries(run.metrics)
-      .filter(([name]) => name !== metric)
+      .filter(([name, v]) => name !== metric && !(v === 0 && familyOfPart(name)))
       .map(([name, v]) => [result.measureOf(name), v] as const),
   )
 </script>

@@ -11,6 +11,7 @@ import type { Question } from './questions'
 import { contendersOf } from './rivals'
 import { GENERATED_ROLES, asWorkload, rolesOf } from './roles'
 import { publishes, risksMessageStorm, settingOf } from './setting'
+import type { Setting } from './setting'
 import type { Situation } from './situation'
 import { timingOf } from './timing'
 
@@ -27,6 +28,10 @@ const OWN_RATE_FACTORS = [0.25, 1, 4]
 
 const multiples = (x: number, factors: readonly number[], digits = 3): number[] =>
   factors.map((factor) => Number((factor * x).toPrecision(digits)))
+
+/** Returns the link flaps per second of a stable, a slightly unstable and an unstable network. */
+export const flapRates = (automaticRate: number, { extent }: Setting): number[] =>
+  multiples(automaticRate * extent.links, FACTORS.flaps, 1)
 
 /** Returns the question, or null if the run's protocol delivers nothing, or has no rival that can carry its traffic. */
 export function choiceQuestion(situation: Situation): Question | null {
@@ -57,7 +62,7 @@ export function choiceQuestion(situation: Situation): Question | null {
       },
       {
         path: conditionPath(base, FLAPS),
-        values: multiples(automaticRate * setting.extent.links, FACTORS.flaps, 1),
+        values: flapRates(automaticRate, setting),
       },
     ],
     repetitions: MAP_SEEDS,

@@ -18,6 +18,7 @@ import { runsOf } from '../document'
 import type { ListAxis, SweepDocument } from '../document'
 import { fieldsToVary, titleOfPath } from '../fields'
 import { pageOf } from '../pageFixture'
+import { accountsQuestion } from './accounts'
 import { choiceQuestion } from './choice'
 import { failureQuestion, whyNoFailures } from './failure'
 import { questionsAbout } from './questions'
@@ -148,22 +149,25 @@ describe('the ready questions', () => {
     expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
   })
 
-  it('include the choice of a protocol, which the server accepts for edited runs and the first visit', () => {
-    const offered = starts
-      .filter(({ group, title }) => group === 'run' || title === 'first-visit')
-      .flatMap((one) => {
-        const question = choiceQuestion(situationAt(one))
-        return question ? { title: one.title, document: question.document } : []
-      })
-    const problems = engine<(string | null)[]>(
-      'check',
-      offered.map(({ document }) => document),
-    )
-    expect(
-      offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
-    ).toEqual([])
-    expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
-  })
+  it.each([choiceQuestion, accountsQuestion])(
+    'include %o for edited runs and the first visit, and the server accepts it',
+    (build) => {
+      const offered = starts
+        .filter(({ group, title }) => group === 'run' || title === 'first-visit')
+        .flatMap((one) => {
+          const question = build(situationAt(one))
+          return question ? { title: one.title, document: question.document } : []
+        })
+      const problems = engine<(string | null)[]>(
+        'check',
+        offered.map(({ document }) => document),
+      )
+      expect(
+        offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
+      ).toEqual([])
+      expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
+    },
+  )
 
   it('ask about loss, healing and size on the first visit', () =>
     expect(names('first-visit')).toEqual([
