@@ -48,6 +48,7 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
 
   await test.step('a simple loss shows its moment and no belief', async () => {
     await expect(explanation(page).getByRole('heading')).toHaveText(/4 missed the publication because/)
+    await expect(page.getByTestId('why-stopped')).toHaveText('Stopped at a failed link.')
     await expect(explanation(page)).toBeFocused()
     await until(page, () => window.ringcast.present === 24 && window.ringcast.t < 22.2)
     await expect(stepCard(page)).toContainText(/node 2.*node 3/i)
@@ -62,6 +63,7 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
     await expect(rows).toHaveCount(2)
     await rows.nth(1).getByRole('button', { name: 'node 0 to node 1' }).click()
     await expect(explanation(page)).toContainText(/reached node\s*1 after 0.050 s and 1 hop\./)
+    await expect(page.getByTestId('why-stopped')).toBeEmpty()
     await expect(page.getByTestId('why-hop')).toContainText('node 0 → node 1')
     await expect(page.getByTestId('why-hop')).toContainText('this was set by SUB from node 1')
 

@@ -22,7 +22,7 @@ from engine.run.measure.delivery_states import DeliveryState, is_travelling, pen
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
-from engine.run.why.answer import why
+from engine.run.why.answer import causes_by_subscriber, why
 from engine.run.why.json_data import as_json_data, origin_as_json_data
 from engine.run.why.layer_messages import layer_messages
 from engine.run.why.origin import entries, facts, origin
@@ -81,6 +81,8 @@ class Question:
     subscriber: int | None = None
     """The subscriber for which further replays confirm the cause."""
     is_travelling: bool = False
+    stopped_at: dict[int, str] | None = None
+    """The causes of the misses, as the run has recorded them."""
 
     @classmethod
     def about(cls, track: Track, number: int, subscriber: str | None = None) -> Question:
@@ -104,12 +106,21 @@ class Question:
         )
         past = Past(run.scenario, track.snapshots)
         waiting, travels = pending(run, publication), is_travelling(run, publication)
-        return cls(publication, copy, past, run.now, waiting, shown_files(track), v, travels)
+        stopped_at = causes_by_subscriber(run, number)
+        return cls(publication, copy, past, run.now, waiting, shown_files(track), v, travels, stopped_at)
 
     def answer(self) -> Why:
         """Replay the publication, and return its explanation as JSON data. For a worker thread. Raises ScenarioError."""
         return as_json_data(
-            why(self.past.start, self.copy, self.now, self.waiting, self.files, self.subscriber)
+            why(
+                self.past.start,
+                self.copy,
+                self.now,
+                self.waiting,
+                self.files,
+                self.subscriber,
+                self.stopped_at,
+            )
         )
 
 

@@ -9,7 +9,6 @@ on request, and for one subscriber.
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from itertools import islice
 from math import nextafter
 
 from engine.core.contents import publications_in
@@ -23,8 +22,10 @@ from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.intervals.types import Intervals
 from engine.run.intervals.watch import IntervalWatch
+from engine.run.measure.causes.misses import causes_now
 from engine.run.measure.delivery_states import DeliveryState, is_final, is_travelling, pending
 from engine.run.records.deliveries import Publication
+from engine.run.records.structure import Links, Part
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.run.simulation.simulation import Simulation
@@ -32,7 +33,6 @@ from engine.run.why import cause as cause_module
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.departures import Departures
 from engine.run.why.ending import watch_counters
-from engine.run.why.nearest import Frontier
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.origin import Start
 from engine.run.why.reasons import reason
@@ -93,13 +93,14 @@ def why(
     waiting: Mapping[int, DeliveryState] | None = None,
     files: Files | None = None,
     subscriber: int | None = None,
+    stopped_at: Mapping[int, str] | None = None,
 ) -> Answer:
     """Explain, by replaying the run, why each subscriber that lacks a publication at time `now` has not received it.
 
-    `start` returns a copy of the run at or before a time. `waiting` has the publication's pending deliveries at `now`; if
-    it is None, a replay finds them. `files` has the source files whose lines may be named; None means all files of the
-    protocol. With a `subscriber` that lacks the publication, further replays search for the cause. Raises ScenarioError if
-    the replay is too long.
+    `start` returns a copy of the run at or before a time. `waiting` has the publication's pending deliveries at `now`,
+    and `stopped_at` the causes of its misses; a replay finds whichever is None. `files` has the source files whose lines
+    may be named; None means all files of the protocol. With a `subscriber` that lacks the publication, further replays
+    search for the corrections that deliver it. Raises ScenarioError if the replay is too long.
     """
     before = nextafter(publication.t, 0.0)  # a snapshot at time t may already include the first sends
     run = start(before)
@@ -116,7 +117,7 @@ def why(
         raise ScenarioError("publication", publication.id, "a later one", problem)
     failed_nodes = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
     failed_links = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
-    network = NetworkMap.of(run.simulation)
+    network, links = NetworkMap.of(run.simulation), _working_links(run.simulation)
     records, described = run.drain(), recorder.follow(publication.number)
     recorder.read(records)
     # Replay the publication's spread, and collect the evidence from its trace.
@@ -138,6 +139,8 @@ def why(
         publication.node,
         in_sentences(run.network.names),
         watch.looks,
+        links,
+        _causes(run, publication.number, missed - waiting.keys()) if stopped_at is None else stopped_at,
         left=departures,
         waiting=waiting,
         is_cut_short=run.events >= events_at_start + MOST_EVENTS
@@ -151,9 +154,7 @@ def why(
     )
     if missed - waiting.keys():
         with suppress(TooLong):
-            _rescue(
-                Replays(start, publication, 2 * MOST_EVENTS), case, run.simulation, missed - waiting.keys()
-            )
+            _rescue(Replays(start, publication, 2 * MOST_EVENTS), case, missed - waiting.keys())
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
     cause = None
     if subscriber is not None and subscriber in missed:
@@ -202,6 +203,29 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
         replay = start(now)
         _advance(replay, now)
     return pending(replay, replay.publications[number - 1])
+
+
+def causes_by_subscriber(run: Run, number: int) -> dict[int, str] | None:
+    """Return the cause of each miss of a publication so far, or None if the run does not record causes."""
+    found = causes_now(run, [run.publications[number - 1]])
+    return None if found is None else {v: cause for (_, v), cause in found.items()}
+
+
+def _causes(replay: Run, number: int, missed: set[int]) -> dict[int, str]:
+    """Return the causes for these subscribers, from a new run that records them and gets as far as `replay`."""
+    if not missed:
+        return {}
+    run = Run(replay.scenario, trace="none", drawn=False, judged=False, causes=True)
+    _advance(run, replay.now)
+    return {v: cause for v, cause in (causes_by_subscriber(run, number) or {}).items() if v in missed}
+
+
+def _working_links(simulation: Simulation) -> Links:
+    """Return the links that work now."""
+    sim = simulation.readable()
+    peers = [list(row) for row in sim.peers]
+    works = [[w in near for w in row] for row, near in zip(peers, map(set, sim.receiver_nodes), strict=True)]
+    return Links(Part(peers.copy), Part(works.copy), None)
 
 
 def _may_withhold(recorder: Recorder, p: Publication) -> bool:
@@ -264,7 +288,7 @@ def _replay_publication(
     return departures
 
 
-def _rescue(replays: Replays, case: Case, simulation: Simulation, missed: set[int]) -> None:
+def _rescue(replays: Replays, case: Case, missed: set[int]) -> None:
     """Fill `case.rescued` and `case.withheld_from` by replays in which lost and withheld copies arrive. Raises TooLong.
 
     One replay undoes all losses, and blames the last loss on each subscriber's route. A copy nearer to the subscriber is
@@ -278,13 +302,12 @@ def _rescue(replays: Replays, case: Case, simulation: Simulation, missed: set[in
         case.rescued = {v: lost[link] for v, link in ways if link in lost}
     elif not case.withheld:
         return
-    frontier = Frontier(case, simulation)
-    untried = {v: list(islice(frontier.corrections(v), NEAREST_ROUNDS)) for v in sorted(missed)}
+    untried = {v: _nearest(case, v)[:NEAREST_ROUNDS] for v in sorted(missed)}
     while nearest := {v: corrections.pop(0) for v, corrections in untried.items() if corrections}:
         outcome = replays.replay(list(dict.fromkeys(nearest.values())), nearest.keys())
         for v, c in nearest.items():
             # The replay has the corrections for all subscribers, so v's copy must have come through its own.
-            last = outcome.exit_to(v, frontier.holders)
+            last = outcome.exit_to(v, case.holders)
             if isinstance(c, Repeated) and last is not None and last.node == c.node:
                 case.withheld_from[v] = c.node
                 case.rescued.pop(v, None)
@@ -295,3 +318,22 @@ def _rescue(replays: Replays, case: Case, simulation: Simulation, missed: set[in
             else:
                 continue
             del untried[v]
+
+
+def _nearest(case: Case, v: int) -> list[Saved | Repeated]:
+    """Return the lost and withheld copies that would have left the holders, the nearest to v first.
+
+    At the same distance a weak signal comes last, because a broadcast has many receivers that are simply too far away.
+    """
+    hops, holders = case.story.hops, case.holders
+    distance = {w: k for w, k in case.links.hops_to(v).items() if w == v or w not in holders}
+    ranks: dict[Saved | Repeated, tuple[int, int]] = {}
+    for hop in hops:
+        if hop.outcome in CAN_BE_SAVED and hop.to in distance:
+            ranks.setdefault(Saved(hop.node, hop.to), (distance[hop.to], 2 if hop.outcome == "fading" else 0))
+    sent = {(hop.node, hop.to) for hop in hops}
+    for node, withheld in case.withheld.items():
+        near = case.links.working[node] if node < len(case.links.working) else ()  # it may have joined later
+        if left_out := [distance[w] for w in near if w in distance and (node, w) not in sent]:
+            ranks[Repeated(node, withheld.reason, holders)] = min(left_out), 1
+    return sorted(ranks, key=ranks.__getitem__)

@@ -2,11 +2,13 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run.air.notes import Withheld
 from engine.run.measure.delivery_states import DeliveryState
+from engine.run.records.structure import Links
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.story import Hop, Story
@@ -45,6 +47,8 @@ class Reason:
 class Case:
     """The evidence from the replays of one publication. Nodes are given by index.
 
+    `links`: the links that worked at the time of the publication.
+    `stopped_at`: the cause of each miss, by `engine.run.measure.causes`.
     `left`: the nodes that failed or unsubscribed while the publication travelled.
     `rescued`: the subscribers that get the publication if nothing is lost, each with the last lost hop on its route.
     `waiting`: the subscribers that may still get the publication.
@@ -62,6 +66,8 @@ class Case:
     publisher: int
     names: Sequence[str]
     looks: dict[tuple[int, int], Look]
+    links: Links
+    stopped_at: Mapping[int, str]
     left: Departures = field(default_factory=Departures)
     rescued: dict[int, int] = field(default_factory=dict)
     waiting: Mapping[int, DeliveryState] = field(default_factory=dict)
@@ -73,6 +79,17 @@ class Case:
     withheld: Mapping[int, Withheld] = field(default_factory=dict)
     withheld_from: dict[int, int] = field(default_factory=dict)
     collided: Mapping[tuple[int, int], int] = field(default_factory=dict)
+
+    @cached_property
+    def holders(self) -> frozenset[int]:
+        """The nodes that had the publication."""
+        return frozenset(
+            [self.publisher, *(h.to for h in self.story.hops if h.end is not None and not h.lost)]
+        )
+
+    def border(self, v: int) -> list[tuple[int, int]]:
+        """Return the working links towards v from its nearest holders, where the rule for causes also looks."""
+        return sorted(self.links.border(self.holders, v))
 
 
 def addressee(case: Case, hop: Hop) -> int:

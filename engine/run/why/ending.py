@@ -11,7 +11,6 @@ from engine.interpreted.simulator import Simulator
 from engine.run.code.words import brief
 from engine.run.simulation.simulation import Simulation
 from engine.run.why.case import Case, how_lost, withheld_by
-from engine.run.why.nearest import Frontier
 from engine.run.why.story import Hop
 
 
@@ -48,10 +47,9 @@ def copies_at(case: Case, node: int) -> list[Hop]:
 
 def ending(case: Case, simulation: Simulation, v: int, route: Sequence[int]) -> Ending | None:
     """Return where the publication ended: on `route`, which leads to v and may be empty, or else nearest to v."""
-    frontier = Frontier(case, simulation)
-    holders, sent = frontier.holders, {(hop.node, hop.to): hop for hop in case.story.hops}
+    holders, sent = case.holders, {(hop.node, hop.to): hop for hop in case.story.hops}
     links = [link for link in pairwise(route) if link[0] in holders][-1:]
-    links += frontier.links(v)
+    links += case.border(v)
     if v in holders or not links:
         return None
     node, to = min(links, key=sent.__contains__)  # a node that sent nothing is preferred

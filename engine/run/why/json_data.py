@@ -31,6 +31,7 @@ def as_json_data(answer: Answer) -> Why:
             "state": answer.case.waiting.get(v, DeliveryState.MISSED).value,
             "t": None,
             "way": answer.way_of_missed(v),
+            "stopped_at": answer.case.stopped_at.get(v),
             "kind": reason.kind,
             "title": reason.title,
             "text": reason.text,

@@ -1,6 +1,7 @@
 """Says in plain words what was observed about a subscriber that lacks a publication.
 
 Each function in `RULES` looks for one kind of fact, and returns None without it. The first result is the answer.
+The cause itself comes from `engine.run.measure.causes`, and these functions add its nodes and times.
 No rule knows a protocol or blames a node's state: only the replays of `search` can show that a state was the cause.
 """
 
@@ -44,16 +45,12 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 
 def left(case: Case, v: int) -> Reason | None:
-    """Explain the miss if v failed or unsubscribed while the publication was in transit, and had not missed it before."""
+    """Say when v failed or unsubscribed, if that is the cause of its miss."""
     departures_by_kind = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
     departures = [(kind, by_node[v]) for kind, by_node in departures_by_kind if v in by_node]
-    if not departures:
+    if not departures or case.stopped_at.get(v) != "left":
         return None
     kind, departure = min(departures, key=lambda way: way[1].t)
-    # If a copy arrived or was lost before v left, leaving is not the cause.
-    hops_towards_v = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
-    if any((case.story.hops[k].end or 0.0) <= departure.t for k in hops_towards_v):
-        return None
     action = _went_off(case, departure) if kind == "off" else "unsubscribed"
     return Reason(kind, f"{case.names[v]} {action}.", _when(departure))
 

@@ -154,7 +154,7 @@ class Replays:
     def copier(self, run: Run) -> Callable[[], Run]:
         """Return a function that makes copies of the run as it is now."""
         saved, scenario = run.kept(), run.scenario
-        return lambda: Run(scenario, trace="none", drawn=False, judged=False, saved=saved)
+        return lambda: Run(scenario, trace="none", drawn=False, judged=False, saved=saved, causes=False)
 
     def copy(self) -> Run:
         """Return a copy of the run just before the publication."""

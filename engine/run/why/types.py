@@ -69,6 +69,12 @@ class WhyRow(TypedDict):
             description="the hops of its route, by index; for a missed subscriber, as far as the publication came"
         ),
     ]
+    stopped_at: NotRequired[
+        Annotated[
+            str | None,
+            Field(default=None, description="the cause of a miss, as in the metric `missed_by`; else null"),
+        ]
+    ]
     kind: NotRequired[Annotated[str, Field(default="", description="the kind of reason")]]
     title: NotRequired[Annotated[str, Field(default="")]]
     text: NotRequired[Annotated[str, Field(default="")]]

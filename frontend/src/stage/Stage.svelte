@@ -181,11 +181,12 @@
     --title: 22px;
     --title-size: 12px;
   }
-  .compares-repairs:not(.flat, .explains) {
+  .compares-repairs:not(.flat, .explains),
+  .explains:where(:not(.flat)) {
     --story: 98px;
   }
   .explains.narrow {
-    --story: 112px;
+    --story: 124px;
   }
   /* The card of a step has a fixed size, so that the pictures stay in place from step to step. */
   .why-below {

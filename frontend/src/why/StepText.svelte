@@ -12,8 +12,9 @@
   import Icon from '../ui/Icon.svelte'
   import { embedding } from '../util/embedding'
   import { capitalise, durationText } from '../util/format'
+  import { media } from '../util/media.svelte'
   import type { Why } from '../wire/messages.gen'
-  import { beliefAt } from './account'
+  import { beliefAt, stoppedText } from './account'
   import { airOfStep } from './airOfStep'
   import { explanation, nameOf } from './explanation.svelte'
   import { inSentence, rowText, seconds } from '../story/whyWords'
@@ -52,6 +53,7 @@
     aria-live="polite"
     tabindex="0"
   >
+    {#if media.flat && row?.stopped_at}<p>{stoppedText(row)}</p>{/if}
     {#if step}
       <div class="told">
         <p class="head"><b>{step.title}</b> <span class="mute">at {explanation.timeText(step.t)}</span></p>

@@ -4,7 +4,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { question } from '../story/whyWords'
   import Origin from '../ui/Origin.svelte'
-  import { entryAt } from './account'
+  import { entryAt, stoppedText } from './account'
   import { explanation, nameOf, wordsFor } from './explanation.svelte'
   import { faultsBefore } from './faultsBefore'
   import Messages from './Messages.svelte'
@@ -29,6 +29,7 @@
         {explanation.timeText(why.t)}{faults ? `, ${faults}` : ''}.
       </p>
     </div>
+    {#if row?.stopped_at}<p>{stoppedText(row)}</p>{/if}
     {#if why.cause}
       <div data-testid="why-confirmation">
         {#if why.cause.corrections.length > 1}

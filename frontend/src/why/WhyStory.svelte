@@ -12,6 +12,7 @@
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
   import { media } from '../util/media.svelte'
+  import { stoppedText } from './account'
   import { whyCaption } from './caption'
   import { explanation, wordsFor } from './explanation.svelte'
 
@@ -23,7 +24,8 @@
   if (media.phone) ui.closeDrawer('flight')
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)
-  offerCaption('why', () => explanation.why && account && whyCaption(explanation.why, account, index))
+  offerCaption('why', () => explanation.why && account && whyCaption(explanation.why, account, index, row))
+  const stopped = $derived(stoppedText(row))
 
   /** An earlier notice with a button stays until it is dismissed, and would hide the steps for that long. */
   const skips = notices.list.filter(({ action, problem: error }) => action && !error).map(({ id }) => id)
@@ -71,7 +73,8 @@
   tabindex="-1"
   data-testid="why"
 >
-  <div class="lines">
+  <div class={['lines', stopped && 'labelled']}>
+    <p class="stopped ellipsis" aria-live="polite" data-testid="why-stopped">{stopped}</p>
     <h2 aria-live="polite" {@attach fitSentence}>
       {#if account}<Sentence words={account.words} />
       {:else if problem}There is no answer: {problem}.
@@ -115,6 +118,17 @@
     height: 100%;
     padding-top: 10px;
     line-height: 2.4em;
+  }
+  /* The label lies in the padding, which `fitSentence` leaves free. */
+  .labelled {
+    padding-top: calc(1.25em + 7px);
+  }
+  .stopped {
+    position: absolute;
+    top: 5px;
+    max-width: 100%;
+    line-height: 1.25;
+    font-weight: 600;
   }
   h2 {
     font-size: var(--sentence);
@@ -258,6 +272,10 @@
     }
     .lines {
       padding-top: 2px;
+    }
+    /* The card has the label instead. */
+    .stopped {
+      display: none;
     }
   }
   #why.large {

@@ -2,6 +2,7 @@
 import type { OwnMark } from '../state/openPanels.svelte'
 import { nodeWords, plainText, say, sentence, type Name, type Words } from '../story/words'
 import { capitalise, plural, secondsText } from '../util/format'
+import { ACCOUNTS } from '../wire/accounts.gen'
 import type { Why, WhyBelief, WhyEntry, WhyRow, WhyStep } from '../wire/messages.gen'
 import { seconds } from '../story/whyWords'
 
@@ -101,6 +102,13 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
     say`the publication from ${publisher} reached ${subscriber} after ${seconds(row.t)}${hops}`,
   )
   return { words, steps: [published, arrived], deciding: 1 }
+}
+
+/** Says at which obstacle the publication stopped for a subscriber, or returns '' unless the subscriber has missed it. */
+export function stoppedText(row: WhyRow | undefined): string {
+  const causes: Partial<Record<string, { obstacle: string }>> = ACCOUNTS.causes
+  const cause = causes[row?.stopped_at ?? '']
+  return cause ? `Stopped at ${cause.obstacle}.` : ''
 }
 
 /** Whether a step of this kind shows what a node did because of a wrong value. */

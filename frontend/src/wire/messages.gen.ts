@@ -3951,6 +3951,8 @@ export interface WhyRow {
   t: number | null;
   /** the hops of its route, by index; for a missed subscriber, as far as the publication came */
   way: number[];
+  /** the cause of a miss, as in the metric `missed_by`; else null */
+  stopped_at: string | null;
   /** the kind of reason */
   kind: string;
   title: string;

@@ -608,7 +608,7 @@ export const SHAPES = {
 
   WhyNetwork: {"ids": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "absent": {"list": "number"}},
 
-  WhyRow: {"node": "string", "state": {"is": ["on-its-way", "arrived", "kept", "missed"]}, "t": {"any": ["number", "null"]}, "way": {"list": "number"}, "kind": "string", "title": "string", "text": "string", "about": {"list": "string"}, "entry": {"any": ["WhyEntry", "null"]}},
+  WhyRow: {"node": "string", "state": {"is": ["on-its-way", "arrived", "kept", "missed"]}, "t": {"any": ["number", "null"]}, "way": {"list": "number"}, "stopped_at": {"any": ["string", "null"]}, "kind": "string", "title": "string", "text": "string", "about": {"list": "string"}, "entry": {"any": ["WhyEntry", "null"]}},
 
   WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 

@@ -23,7 +23,6 @@ from engine.run.run import Run
 from engine.run.simulation.energy import radio_use
 from engine.run.simulation.powers import link_signals
 from engine.run.why.answer import why
-from engine.run.why.nearest import Frontier
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared, decode, encode
@@ -128,7 +127,7 @@ def test_a_deaf_direction_disturbs_but_takes_no_receiving_time():
 def test_why_does_not_take_a_deaf_direction_for_a_failed_link():
     given = mesh(pair(snr=[[0, -19]]), [subscribe("a"), publish("b", 1)])
     answer = why(lambda t: play(given, t), play(given).publications[0], 200, subscriber=0)
-    assert Frontier(answer.case, answer.simulation).links(0) == []
+    assert answer.case.border(0) == []
     assert ([hop.outcome for hop in answer.story.hops], answer.air["losses"]) == (["fading"], [])
 
 

@@ -3,6 +3,7 @@
 import pytest
 
 from engine.registry import PROTOCOLS
+from engine.run.measure.causes.misses import causes_now
 from engine.run.why.answer import why
 from engine.run.why.json_data import as_json_data
 from engine.run.why.replays import Replays, Restored
@@ -25,10 +26,12 @@ def stormy(protocol, n, degree, workload, loss):
 def test_the_first_and_the_last_miss_get_an_answer(protocol):
     workload = {"publishers": 3, "subscribers": 3, "subscribe_s": 6, "start_s": 10, "end_s": 20}
     loss = 0.8 if protocol == "mpl" else 0.2  # MPL makes up for ordinary losses
-    run = play(stormy(protocol, 8, 3, workload, loss), 22, judged=False)
+    run = play(stormy(protocol, 8, 3, workload, loss), 22, causes=True)
     lacking = [(p, v) for p in run.publications for v in sorted(p.missing())]
     for p, v in (lacking[0], lacking[-1]):
-        cause = as_json_data(why(again(run), p, run.now, subscriber=v))["cause"]
+        answer = as_json_data(why(again(run), p, run.now, subscriber=v))
+        cause, stopped_at = answer["cause"], {row["node"]: row.get("stopped_at") for row in answer["rows"]}
+        assert stopped_at[cause["subscriber"]] == causes_now(run, [p]).get((p.number, v))
         assert cause["subscriber"] == run.network.ids[v]
         assert cause["confirmed"] == bool(cause["corrections"])
         assert cause["confirmed"] or "because" not in cause["sentence"]
