@@ -120,10 +120,9 @@ def _deliveries(report: Report, misses: Misses) -> Iterator[str]:
         "still in transit": counts["on_its_way"],
     }
     if any(others.values()):
-        yield ", ".join(f"{count:,} {state}" for state, count in others.items() if count)
-    if misses:
-        name, count = max(count_causes(misses).items(), key=itemgetter(1))
-        yield f"largest cause: {count:,} of {len(misses):,} stopped at {CAUSES[name].obstacle} ({name})"
+        yield ", ".join(f"{count:,} {state}" for state, count in others.items() if count) + _largest_cause(
+            misses
+        )
     if counts["after_end"]:
         yield f"of the deliveries, {counts['after_end']:,} arrived after the end"
     if out_of_reach["pairs"]:
@@ -135,17 +134,24 @@ def _deliveries(report: Report, misses: Misses) -> Iterator[str]:
         yield f"median delay {_seconds(delay['p50'])}, longest delay {_seconds(delay['max'])}{scope}"
 
 
+def _largest_cause(misses: Misses) -> str:
+    """Return the clause that names the obstacle at which the most misses stopped, if there are any."""
+    name, count = max(count_causes(misses).items(), key=itemgetter(1))
+    return f"; largest cause: {count:,} stopped at {CAUSES[name].obstacle} ({name})" if count else ""
+
+
 def _cost(report: Report, costs: Sequence[Cost]) -> Iterator[str]:
     """Yield the transmissions and the bytes that were sent, and the layer that sent the most bytes."""
     total = report["radio_use"]["total"]
-    yield f"{plural(sum(report['transmissions'].values()), 'transmission')}, {plural(total['bytes'], 'byte')}"
-    if total["publication_bytes"] is not None and total["upkeep_bytes"] is not None:
-        publications = plural(total["publication_bytes"], "byte")
-        yield f"{publications} for publications, {total['upkeep_bytes']:,} for control overhead"
+    sent = (
+        f"{plural(sum(report['transmissions'].values()), 'transmission')}, {plural(total['bytes'], 'byte')}"
+    )
+    published = total["publication_bytes"]
+    yield sent if published is None else f"{sent} ({published:,} for publications)"
     if costs:
         layer, size = max(bytes_by_layer(costs).items(), key=itemgetter(1))
         title = layer_title(layer, (cost.message for cost in costs if cost.layer == layer))
-        yield f"most expensive layer: {title} with {plural(size, 'byte')} ({100 * size / total['bytes']:.0f} %)"
+        yield f"most expensive layer: {title}, {plural(size, 'byte')} ({100 * size / total['bytes']:.0f} %)"
 
 
 def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:

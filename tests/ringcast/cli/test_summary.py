@@ -142,15 +142,14 @@ def test_the_cost_leaves_out_the_warm_up_and_compared_runs_are_not_simulated():
     assert lines["Delivered"] == ["nothing was published after the warm-up"]
     sent = report["radio_use"]["total"]["bytes"]
     assert lines["Cost"] == [
-        f"{report['messages']['HELLO']} transmissions, {sent} bytes",
-        f"0 bytes for publications, {sent} for control overhead",
-        f"most expensive layer: Neighbours (HELLO) with {sent} bytes (100 %)",
+        f"{report['messages']['HELLO']} transmissions, {sent} bytes (0 for publications)",
+        f"most expensive layer: Neighbours (HELLO), {sent} bytes (100 %)",
     ]
 
 
 def test_the_largest_cause_of_the_misses_is_named():
     events = [subscribe("2"), publish("0", 5), {"t": 6, "do": "set-loss", "loss": 1}, publish("0", 6.001)]
-    assert summary(flooding(events, 7))["Delivered"][1:3] == [
-        "1 missed",
-        "largest cause: 1 of 1 stopped at a loss on the radio (loss)",
-    ]
+    assert (
+        summary(flooding(events, 7))["Delivered"][1]
+        == "1 missed; largest cause: 1 stopped at a loss on the radio (loss)"
+    )
