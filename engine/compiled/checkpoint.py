@@ -9,7 +9,18 @@ from engine.compiled.kernel import MOMENT_OF, NEED_WORDS, NOTING, WORDS
 from engine.compiled.simulator import CompiledSimulator
 from engine.core.message_copy import MessageCopy
 
-LEFT_OUT = {"trace", "traced", "watched", "notes", "scopes", "steps", "offset", "streams", "ratio_guide"}
+LEFT_OUT = {
+    "trace",
+    "traced",
+    "watched",
+    "notes",
+    "scopes",
+    "surveyed",
+    "steps",
+    "offset",
+    "streams",
+    "ratio_guide",
+}
 """Arrays that only serve a reader or a single call, or follow from network and seed."""
 _BLOCK_BYTES = 65_536
 

@@ -35,7 +35,7 @@ from engine.compiled.kernel import (
     HEAD,
     IN_STEP,
     IS_HEAP,
-    JUDGE_ONLY,
+    KEPT_BITS,
     L_BACK,
     L_NODE,
     L_SLOT,
@@ -44,8 +44,10 @@ from engine.compiled.kernel import (
     LOSSY,
     NEXT_RECEIVER,
     NONE,
+    NOTE_LIMIT,
     NOW,
     OBSERVE,
+    PAUSE_SURVEY,
     PREFETCHED,
     PUBLICATION,
     RECEIVERS,
@@ -60,11 +62,15 @@ from engine.compiled.kernel import (
     STEPS,
     STEPS_BEGUN,
     STOP_AT,
+    SURVEY,
+    SURVEYED,
     TAIL,
     TICKS,
     TIMERS,
     TRIES,
+    WITH_JUDGES,
     WORKS,
+    WRONG,
     Int,
     add_word,
     begin_handling,
@@ -159,6 +165,11 @@ def prefetch_hops(net: Any) -> None:
 
 def take_sample(st: Any, net: Any, truth: Any, t: float) -> None:
     """Record how many variables of each layer differ from `truth` at time t. This is a stub for a generated function."""
+    raise NotImplementedError
+
+
+def take_survey(st: Any, net: Any) -> None:
+    """Run the steps of `engine.core.survey` that the protocol's overlays allow. This is a stub for a generated function."""
     raise NotImplementedError
 
 
@@ -382,6 +393,21 @@ def play_entry(st: Any, net: Any, x: int) -> None:
         k[FREE] += 1
 
 
+@not_inlined
+def survey_and_judge(st: Any, net: Any, truth: Any, how: int) -> None:
+    """Fill `net.surveyed`. If the judges run too, their sample is undone, apart from the row WRONG."""
+    net.k[SURVEY], net.k[SURVEYED] = 0, how
+    take_survey(st, net)
+    if how == WITH_JUDGES:
+        wrong, kept = net.surveyed[WRONG], net.surveyed[KEPT_BITS]
+        for v in range(len(net.bits)):
+            kept[v] = 2 * net.bits[v] + net.never_right[v]
+        take_sample(st, net, truth, net.clock[NOW])
+        net.k[SAMPLES] -= 1
+        for v in range(len(net.bits)):
+            wrong[v], net.bits[v], net.never_right[v] = net.bits[v], kept[v] >> 1, kept[v] & 1
+
+
 def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: float) -> int:
     """Simulate all events up to and including `until`, and take the samples that are due up to `sample_until`.
 
@@ -392,8 +418,8 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     """
     st, net, truth = reference(state), reference(arrays), reference(known)
     k = net.k
-    if k[JUDGE_ONLY] == 1:
-        take_sample(st, net, truth, until)
+    if k[SURVEY] != 0:
+        survey_and_judge(st, net, truth, k[SURVEY])
         return DONE
     if is_step_due(net):
         if nearly_full(net):
@@ -402,6 +428,8 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
     pause = pause_time(net, until)
     while True:
         if nearly_full(net) or pools_nearly_full(st):
+            if k[NOTE_LIMIT] == NONE and k[PAUSE_SURVEY] != 0 and k[SAMPLES] < len(net.sample_t):
+                survey_and_judge(st, net, truth, k[PAUSE_SURVEY])  # which saves a further call
             return FULL
         # The log of copies for single subscribers needs a free row for each possible receiver.
         if ONLY_FOR and net.copies[0][0] + len(net.receivers) >= len(net.copies):

@@ -23,6 +23,7 @@ from engine.compiled.snapshot import compilable
 from engine.core.medium.meter import KIND_BYTES, PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.steps import AHEAD, APPLIED, LOOK
+from engine.core.survey import ROWS as SURVEY_ROWS
 from engine.core.trace import COMMAND, DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 from engine.core.underlay import access_works
 from engine.core.witness import LOST_ON_THE_WAY
@@ -43,6 +44,7 @@ FIELDS = (
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("notes", "scopes"),  # see engine.compiled.notes
+    "surveyed",  # see engine.core.survey
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
     *("copies", "last_copy"),  # see `note_copy`
     # Logs: a row a first delivery, a frame with a publication.
@@ -66,9 +68,15 @@ IN_STEP = 48  # whether the latest step that has begun is not over; the budget d
 # Whether notes are written, their number, and the number beyond which the loop returns to Python. A limit of NONE asks
 # for the moment before the publication MOMENT_OF, or with 0, before a reception.
 NOTING, NOTED, NOTE_LIMIT, MOMENT_OF = range(49, 53)
-JUDGE_ONLY = 53  # whether the loop only takes a sample, which it can also do in the middle of an event
-NUMBERS = 54
+SURVEY = 53  # unless it is 0, the next call of the loop only fills `surveyed`, which it can do in the middle of an event
+PAUSE_SURVEY, SURVEYED = (
+    54,
+    55,
+)  # the survey that the loop takes before it pauses for a moment, and has taken; or 0
+NUMBERS = 56
 
+WITHOUT_JUDGES, WITH_JUDGES = 1, 2  # values of SURVEY
+WRONG, KEPT_BITS = SURVEY_ROWS, SURVEY_ROWS + 1  # further rows of `surveyed`: the judges' bits, and scratch
 N_TIME, NOTE = 3, 8  # the column of the time in `notes`, and the number of columns
 OUTCOME, TARGET = -1, -2  # in place of the kind of message in a note
 # Of `scopes`, one row a kind of message: its role, the places of two `scope_fields`, and whether its list has targets.

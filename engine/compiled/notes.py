@@ -19,11 +19,17 @@ type Note = tuple[int, int, int, float, int, int, int, int]
 
 
 class Notes:
-    """The notes of one engine. `on_moment` gets the number of the publication that is about to be made, or else 0."""
+    """The notes of one engine. `judges`: whether the compiled judges run at each moment.
 
-    def __init__(self, stack: Stack, on_moment: Callable[[int], float], next_moment_s: float) -> None:
+    `on_moment` gets the number of the publication that is about to be made, or else 0. It returns the time after which a
+    reception needs a new moment.
+    """
+
+    def __init__(
+        self, stack: Stack, on_moment: Callable[[int], float], next_moment_s: float, *, judges: bool
+    ) -> None:
         self._on_moment, self._next_moment_s = on_moment, next_moment_s
-        self._limit = 0
+        self._limit, self._judges = 0, judges
         self._scopes = np.full((len(stack.kinds), kernel.SCOPE_LIST + 1), NONE, np.int64)
         for kind, message in enumerate(stack.spec.messages):
             names, row = scope_fields(message), self._scopes[kind]
@@ -44,6 +50,10 @@ class Notes:
         net.clock[kernel.NEXT_MOMENT_S] = self._next_moment_s
         self._limit = len(net.notes) - room
         return net
+
+    def survey_at_pause(self, is_truth_valid: bool) -> int:
+        """Return the survey that the loop can take itself when it pauses, or 0."""
+        return kernel.WITH_JUDGES * is_truth_valid if self._judges else kernel.WITHOUT_JUDGES
 
     def take_moment(self, net: Any) -> None:
         """Show the reader the moment at which the kernel has paused, and let the kernel go on."""

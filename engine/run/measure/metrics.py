@@ -96,6 +96,8 @@ class Results:
             return None
         if self._given_books is not None and self.run.records_causes:
             return causes_now(self.books.continued or self.run, self.published)
+        if self._published is None:
+            return causes_of(self.run)
         numbers = {p.number for p in self.published}
         return {pair: cause for pair, cause in causes_of(self.run).items() if pair[0] in numbers}
 

@@ -2,17 +2,19 @@
 
 from collections.abc import Mapping
 from functools import partial
+from itertools import pairwise
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from engine.compiled import kernel
-from engine.compiled.memory import Flat, Ragged
 from engine.compiled.notes import Notes
+from engine.core import survey
 from engine.core.declare import NONE
 from engine.core.trace import DEAD_LINK
 from engine.run.records.evidence import Frame
-from engine.run.records.structure import Part
+from engine.run.records.structure import RING, Part
 from engine.run.simulation.compiled_simulation import CompiledSimulation
 from engine.run.simulation.witness import Witness
 
@@ -25,9 +27,10 @@ class CompiledWitness(Witness):
     def start(self) -> None:
         sim = self.simulation.sim
         self._columns: object = None  # those that `_tables` belong to
-        self._tables: dict[str, Flat] = {}
+        self._tables: dict[str, tuple[NDArray[Any], list[slice]]] = {}
         self._bytes: dict[str, bytes] = {}
-        sim.notes = Notes(sim.stack, self._on_moment, self.next_moment_s)
+        judges = self.is_judged and self.simulation.counts_compiled
+        sim.notes = Notes(sim.stack, self._on_moment, self.next_moment_s, judges=judges)
         sim.watch(*sim.watching)
 
     def publishing(self, number: int) -> None:
@@ -68,31 +71,39 @@ class CompiledWitness(Witness):
         if (t := self.simulation.sim.net.clock.item(kernel.LOST_SUBSCRIPTION_S)) >= 0:
             self.lose_subscription(t)
 
-    def _wrong_nodes(self) -> frozenset[int]:
-        simulation = self.simulation
-        return (
-            frozenset(simulation.sim.wrong_nodes()) if simulation.counts_compiled else super()._wrong_nodes()
-        )
-
-    def _changed_parts(self, known: Mapping[str, Part]) -> dict[str, Part]:
+    def _read(self, known: Mapping[str, Part], *, judge: bool) -> tuple[dict[str, Part], frozenset[int]]:
         self._note_losses()
-        sim = self.simulation.sim
+        simulation, sim = self.simulation, self.simulation.sim
+        wrong = frozenset(sim.survey(judge=judge and simulation.counts_compiled))
+        if judge and not simulation.counts_compiled:
+            wrong = self._wrong_nodes()
         if self._columns is not sim.columns:  # the arrays are new, so their bytes cannot be compared
-            tables = {column.path: column.table() for column in sim.columns}
-            self._tables = {part: tables[path] for part, path in self.paths.items()}
-            self._tables["peers"] = Ragged(sim.links.near, sim.links.offset)
-            self._tables["works"] = Ragged(np.zeros(len(sim.links.near), np.bool), sim.links.offset)
-            self._columns, self._bytes = sim.columns, {}
-        np.equal(sim.net.link[:, kernel.L_WORKS], kernel.WORKS, out=self._tables["works"].data)
+            self._columns, self._bytes, self._tables = sim.columns, {}, self._find_tables()
+        np.equal(sim.net.link[:, kernel.L_WORKS], kernel.WORKS, out=self._tables["works"][0])
         changed = {}
-        for name, table in self._tables.items():
-            if (data := table.data.tobytes()) != (old := self._bytes.get(name)):
-                self._bytes[name], part = data, Part(partial(_decoded, table, data))
+        for name, (array, rows) in self._tables.items():
+            if (data := array.tobytes()) != (old := self._bytes.get(name)):
+                self._bytes[name], part = data, Part(partial(_decoded, data, array.dtype, rows))
                 if old is not None or name not in known or part.rows != known[name].rows:
                     changed[name] = part
-        return changed
+        return changed, wrong
+
+    def _find_tables(self) -> dict[str, tuple[NDArray[Any], list[slice]]]:
+        """Return the array of each part of the structure, and the slices of its rows if it has any."""
+        sim, columns = self.simulation.sim, {column.path: column for column in self.simulation.sim.columns}
+        found = sim.net.surveyed[: survey.RESULTS]
+        tables = {
+            "peers": (sim.links.near, sim.links.offset.tolist()),
+            "works": (np.zeros(len(sim.links.near), np.bool), sim.links.offset.tolist()),
+            "survey": (found, range(0, found.size + 1, sim.n)),
+        }
+        for name in RING if self.has_ring else ():
+            column = columns[self.paths[name]]
+            tables[name] = column.data, column.offsets[0].tolist() if column.offsets else []
+        return {name: (array, [slice(*x) for x in pairwise(ends)]) for name, (array, ends) in tables.items()}
 
 
-def _decoded(table: Flat, data: bytes) -> list[Any]:
-    """Return the nested lists of a table when it held these bytes."""
-    return type(table)(np.frombuffer(data, table.data.dtype), *table.offsets).lists()
+def _decoded(data: bytes, dtype: np.dtype[Any], rows: list[slice]) -> list[Any]:
+    """Return the entries of an array with these bytes, divided into rows if there are any."""
+    entries: list[Any] = np.frombuffer(data, dtype).tolist()
+    return [entries[row] for row in rows] if rows else entries

@@ -4,22 +4,24 @@ A moment is taken before each publication. Frames may travel for long, on a slow
 further moment is taken before a copy is received if the latest moment is older than `GAP_S`.
 """
 
+import marshal
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from itertools import islice
+from contextlib import contextmanager, suppress
+from functools import partial
+from itertools import accumulate, chain
 from math import inf, nextafter
 from operator import attrgetter
 from typing import Any
 
+from engine.core import survey
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
-from engine.core.long_row import LongRows
 from engine.core.trace import DEAD_LINK
 from engine.core.witness import LOST_ON_THE_WAY, scope_fields
 from engine.interpreted.simulator import Simulator
 from engine.run.records.deliveries import KEPT_SENDS
 from engine.run.records.evidence import NEVER, Evidence, Frame, Moment, Outcome, Presence, Trail
-from engine.run.records.structure import Part, Structure, declared_parts
+from engine.run.records.structure import RING, Part, Structure
 from engine.run.simulation.copies import ANYBODY, find_copies
 from engine.run.simulation.simulation import Simulation
 
@@ -32,10 +34,12 @@ class Witness:
 
     def __init__(self, simulation: Simulation, evidence: Evidence) -> None:
         spec, time_scale = simulation.spec, simulation.radio.time_scale
-        self.simulation, self.evidence, self.paths = simulation, evidence, declared_parts(spec)
+        self.simulation, self.evidence, self.paths = simulation, evidence, survey.declared_parts(spec)
+        self.has_tree = not self.paths.keys().isdisjoint(("parent", "parent_node"))
+        self.has_ring = self.paths.keys() >= {*RING}
         self.is_judged = spec.layers[-1].judge is not None
         # Without a tree or a judge, the links at the publication are all that the causes depend on.
-        has_state = spec.objects is None and (self.is_judged or "tree" in spec.overlays)
+        has_state = spec.objects is None and (self.is_judged or self.has_tree)
         self.gap_s = GAP_S * time_scale if has_state else inf
         self._settle_s = spec.promised.settle_s * time_scale if spec.stabilises else NEVER
         self._holds_copies = spec.holds_only_to_send or not spec.overlays.keys().isdisjoint(
@@ -43,7 +47,8 @@ class Witness:
         )
         self.kinds = simulation.deliveries.kinds  # of the messages that carry publications
         self._scopes = {k: scope_fields(spec.messages[k]) for k in self.kinds}
-        self._receivers: tuple[list[list[int]], list[list[bool]]] = [], []  # with the part `works` for them
+        self._surveyed = b"", b""  # the links and the fields of the latest survey, to notice changes
+        self._links: tuple[list[int], list[tuple[int, int, int, int]]] = [], []
         self._looked_s = -inf
 
     def start(self) -> None:
@@ -185,12 +190,13 @@ class Witness:
         """Return the present structure, and with `judge` the nodes that have wrong variables."""
         evidence, now = self.evidence, self.simulation.sim.now
         known = evidence.structure.parts if evidence.structure else {}
-        if (changed := self._changed_parts(known)) or evidence.structure is None:
+        changed, wrong = self._read(known, judge=judge)
+        if changed or evidence.structure is None:
             evidence.structure = Structure({**known, **changed}, evidence.structure)
+        if changed or (judge and not wrong):
             evidence.calm_s = max(evidence.calm_s, now)
-        wrong = self._wrong_nodes() if judge else frozenset[int]()
         if judge and not wrong:
-            evidence.calm_s, evidence.faulty_until_s = max(evidence.calm_s, now), 0.0
+            evidence.faulty_until_s = 0.0
         return evidence.structure, wrong
 
     def _wrong_nodes(self) -> frozenset[int]:
@@ -201,30 +207,30 @@ class Witness:
         bits, legitimacy.bits = legitimacy.bits, shown
         return frozenset(v for v, layers in enumerate(bits) if layers)
 
-    def _changed_parts(self, known: Mapping[str, Part]) -> dict[str, Part]:
-        """Return the parts of the present structure that differ from the `known` parts."""
-        sim = self.simulation.readable()
+    def _read(self, known: Mapping[str, Part], *, judge: bool) -> tuple[dict[str, Part], frozenset[int]]:
+        """Return the parts of the present structure that differ from the `known` parts, and the nodes as for `_look`."""
+        sim, wrong = self.simulation.readable(), self._wrong_nodes() if judge else frozenset[int]()
         fields = {part: attrgetter(path)(sim.st) for part, path in self.paths.items()}
-        if "near" in fields:  # the rows about a node with very many neighbours are long, and mostly unused
-            fields["near"] = [
-                [list(islice(*x)) for x in zip(rows, sizes, strict=True)] if type(rows) is LongRows else rows
-                for rows, sizes in zip(fields["near"], fields["near_size"], strict=True)
-            ]
-        fields["peers"] = sim.peers
-        # `update_receivers` replaces a node's list, so the flags are made again only after a change.
-        if self._receivers[0] != sim.receiver_nodes or not known or known["peers"].rows != sim.peers:
+        links, state = marshal.dumps((sim.peers, sim.receiver_nodes), 2), b""
+        with suppress(ValueError):  # the rows about a node with very many neighbours are not plain lists
+            state = marshal.dumps(fields, 2)
+        if state and (links, state) == self._surveyed:
+            return {}, wrong
+        tables = {name: fields[name] for name in RING if self.has_ring}
+        if links != self._surveyed[0]:
             rows = zip(sim.peers, map(set, sim.receiver_nodes), strict=True)
-            self._receivers = list(sim.receiver_nodes), [[w in near for w in row] for row, near in rows]
-        fields["works"] = self._receivers[1]
-        old = {name: known[name].rows if known else [] for name in fields}
-        return {name: Part(_copied(x, old[name]).copy) for name, x in fields.items() if x != old[name]}
+            tables |= {"peers": sim.peers, "works": [[w in near for w in row] for row, near in rows]}
+            self._links = _flat_links(sim, tables["works"])
+        self._surveyed, found = (links, state), [[0] * sim.n for _ in range(survey.ROWS)]
+        for step, names in survey.steps(fields):
+            step(*self._links, found, *(fields[name] for name in names))
+        tables["survey"] = found[: survey.RESULTS]
+        changed = {name: x for name, x in tables.items() if name not in known or x != known[name].rows}
+        return {name: Part(partial(marshal.loads, marshal.dumps(x))) for name, x in changed.items()}, wrong
 
 
-def _copied(field: list[Any], old: list[Any]) -> list[Any]:
-    """Return a copy of a field of all nodes, which shares the rows that are equal to those of the `old` copy."""
-    if not isinstance(field[0], list):
-        return list(field)
-    return [
-        old[v] if v < len(old) and row == old[v] else [x.copy() if isinstance(x, list) else x for x in row]
-        for v, row in enumerate(field)
-    ]
+def _flat_links(sim: Simulator, works: list[list[bool]]) -> tuple[list[int], list[tuple[int, int, int, int]]]:
+    """Return `offset` and `link` for `engine.core.survey`."""
+    offset = list(accumulate(map(len, sim.peers), initial=0))
+    rows = zip(chain(*sim.peers), chain(*sim.reverse_slots), chain(*works), strict=True)
+    return offset, [(w, offset[w] + i, i, is_working) for w, i, is_working in rows]

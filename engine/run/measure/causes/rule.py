@@ -9,48 +9,30 @@
 The rule reads only the evidence and the protocol's declarations, and nothing that happened after the miss was final.
 """
 
-from collections.abc import Callable, Iterable, Sequence
-from functools import cached_property
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Sequence
+from operator import itemgetter
 
-from engine.core.declare import NONE, Message
-from engine.core.trace import FADING, REASONS
-from engine.core.witness import scope_fields
-from engine.run.records.deliveries import KEPT_SENDS, Publication
+from engine.core.declare import NONE
+from engine.run.measure.causes.copies import Copies, Select, Stop, selections
+from engine.run.records.deliveries import Publication
 from engine.run.records.evidence import Frame, Moment, Presence, Trail
 from engine.run.records.structure import Structure
 from engine.run.state import RunState
-
-CAUSE_OF_DROP = {
-    **dict.fromkeys(("loss", "fading", "command", "too-long"), "loss"),
-    **dict.fromkeys(("collision", "busy"), "collision"),
-    **dict.fromkeys(("dead-link", "dead-node"), "dead-link"),
-    "filtered": "neighbours",
-}
-
-Serves = Callable[[Frame, int, Structure], bool]
-"""Tells whether a frame was responsible for a subscriber, given the structure at the time of sending."""
-
-
-class Stop(NamedTuple):
-    """When and at which node the copies for a subscriber ended, and the cause if one was lost."""
-
-    t: float
-    node: int
-    cause: str = ""
 
 
 class Rule:
     """The rule for the protocol of a run that records evidence."""
 
     def __init__(self, run: RunState) -> None:
-        witness, spec = run.witness, run.protocol
+        witness, spec, promised = run.witness, run.protocol, run.protocol.promised
         assert witness is not None
-        self.evidence, self.gap_s, self.is_judged = witness.evidence, witness.gap_s, witness.is_judged
-        self.publications, self.topics = run.simulation.deliveries.all, run.simulation.topics
-        self.messages, self.keeps = spec.messages, "store" in spec.overlays
-        self.serves = {k: _serves(spec.messages[k], "positions" in witness.paths) for k in witness.kinds}
-        promised = spec.promised
+        self.evidence, self.publications = witness.evidence, run.simulation.deliveries.all
+        self._gap_s, self._has_tree, self._topics = witness.gap_s, witness.has_tree, run.simulation.topics
+        self._keeps = "store" in spec.overlays
+        self._selections = {
+            kind: selections(spec.messages[kind], has_tree=witness.has_tree, has_ring=witness.has_ring)
+            for kind in witness.kinds
+        }
         self._spreads_s = run.scaled_time(
             promised.settle_s if promised.subscribe_s is None else promised.subscribe_s
         )
@@ -58,12 +40,112 @@ class Rule:
 
     def causes(self, p: Publication, missed: Iterable[int]) -> dict[int, str]:
         """Return the cause for each of these subscribers, which have missed a publication that has a trail."""
-        inquiry = _Inquiry(self, p, self.evidence.trails[p.number])
-        return {s: inquiry.cause(s) for s in sorted(missed)}
+        trail = self.evidence.trails[p.number]
+        found = dict.fromkeys(missed, "")
+        if self._is_uneventful(p, trail):  # then steps 1 to 3 find nothing, and they take most of the time
+            for s in found:
+                if self.evidence.presence[s][-1].published < p.number:
+                    found[s] = self._broken_layer(trail.moment.structure, p.node, s)
+        if undecided := [s for s, cause in found.items() if not cause]:
+            found.update(self._by_copies(p, trail, undecided))
+        return found
 
-    def is_spreading(self, p: Publication, s: int, since: float, at: Moment) -> bool:
-        """Return whether the subscription that s made at time `since` was still spreading, with nothing in its way."""
-        if since < at.calm_s or p.t - since > self._spreads_s + len(at.structure) * self._hop_s:
+    def _is_uneventful(self, p: Publication, trail: Trail) -> bool:
+        """Return whether every frame was a unicast that arrived soon after the publication."""
+        soon_s = p.t + self._gap_s
+        for _, _, _, to, _, _, outcomes in trail.frames:
+            if to == NONE or not outcomes or outcomes[0][2] != NONE or outcomes[0][0] > soon_s:
+                return False
+        return not trail.crashed
+
+    def _by_copies(self, p: Publication, trail: Trail, missed: Iterable[int]) -> Iterator[tuple[int, str]]:
+        """Yield each of these subscribers with its cause, by the whole rule."""
+        general, unroutable, groups = self._sorted(p, trail)
+        copies = Copies(p, general)
+        for s in missed:
+            if groups:
+                frames = general.copy()
+                for (select, at), group in groups.items():
+                    frames += select(group, p.node, s, at)
+                copies = Copies(
+                    p, sorted(frames, key=itemgetter(0)) if general or len(groups) > 1 else frames
+                )
+            stop = (
+                copies.end_of_flood(p, s, trail.moment.structure)
+                if copies.is_flood
+                else copies.end_of_route()
+            )
+            if unroutable or trail.crashed:
+                stop = _without_frame(stop, s, trail, unroutable, is_flood=copies.is_flood)
+            yield s, self._cause(p, s, trail, copies, stop)
+
+    def _sorted(
+        self, p: Publication, trail: Trail
+    ) -> tuple[list[Frame], list[Frame], dict[tuple[Select, Structure], list[Frame]]]:
+        """Return the frames that serve everybody, those without a route, and the others by selection and structure."""
+        general, unroutable, groups = [], [], dict[tuple[Select, Structure], list[Frame]]()
+        first, soon_s = trail.moment.structure, p.t + self._gap_s
+        for frame in trail.frames:
+            if frame[0] == NONE:
+                unroutable.append(frame)
+            elif select := self._selections[frame[4]][frame[3] == NONE]:
+                at = first if frame[1] <= soon_s else self.evidence.moment_at(frame[1]).structure
+                groups.setdefault((select, at), []).append(frame)
+            else:
+                general.append(frame)
+        return general, unroutable, groups
+
+    def _cause(self, p: Publication, s: int, trail: Trail, copies: Copies, stop: Stop) -> str:
+        """Return the cause for subscriber s, whose copies have ended at `stop`."""
+        stop_s, last_node, lost = stop
+        if self.evidence.presence[s][-1].published >= p.number and self._has_left(p, s, trail, stop):
+            return "left"
+        if lost:
+            return lost
+        # The state may have changed since the publication. What the last node found comes first then.
+        if stop_s > p.t + self._gap_s and (
+            found := self._in_state(p, s, self.evidence.moment_at(stop_s), last_node, (last_node,))
+        ):
+            return found
+        return self._in_state(p, s, trail.moment, p.node, copies.arrived) or "not-forwarded"
+
+    def _subscribed_s(self, p: Publication, state: Presence) -> float | None:
+        """Return since when a node has wanted the publication, or None if it does not want it or is switched off."""
+        times = [t for topic, t in state.subscriptions if self._topics.matches(topic, p.channel)]
+        return min(times) if times and state.is_alive else None
+
+    def _has_left(self, p: Publication, s: int, trail: Trail, stop: Stop) -> bool:
+        """Return whether s left before the copies ended. If it came back in time, a lost copy counts instead."""
+        end_s = max([stop[0], *(t for t, v in trail.held if v == s)])
+        later = self.evidence.presence_since(s, p.number)[1:]
+        absent = [self._subscribed_s(p, state) is None for state in later if state.t <= end_s]
+        return any(absent) and (absent[-1] or not stop[2])
+
+    def _broken_layer(self, at: Structure, start: int, s: int) -> str:
+        if self._keeps:  # a broken tree then only delays a publication
+            return ""
+        return at.broken_layer(start, s) if self._has_tree else "neighbours" * at.is_refused(start, s)
+
+    def _in_state(self, p: Publication, s: int, at: Moment, start: int, holders: Iterable[int]) -> str:
+        """Return the cause that the state at this moment shows between `start` and s, or at the holders; or else ""."""
+        if layer := self._broken_layer(at.structure, start, s):
+            return layer
+        if not at.wrong:
+            return ""
+        if self._is_spreading(p, s, at):
+            return "new-subscription"
+        return "routes" if s in at.wrong or not at.wrong.isdisjoint(holders) else ""
+
+    def _is_spreading(self, p: Publication, s: int, at: Moment) -> bool:
+        """Return whether the subscription was still spreading, with nothing in its way, and had never been served."""
+        if self.evidence.presence[s][-1].t < at.calm_s:
+            return False
+        since = self._subscribed_s(p, self.evidence.presence_since(s, p.number)[0])
+        if (
+            since is None
+            or since < at.calm_s
+            or p.t - since > self._spreads_s + at.structure.nodes * self._hop_s
+        ):
             return False
         for k in reversed(range(p.number - 1)):
             if (q := self.publications[k]).t < since:
@@ -73,172 +155,11 @@ class Rule:
         return True
 
 
-def _serves(message: Message, has_ring: bool) -> Serves | None:
-    """Return the test of what a message declares about its subscribers, or None if it declares nothing."""
-    names = scope_fields(message)
-    if names == (message.only_for,):
-        return lambda frame, s, at: frame[5][0] in (s, NONE)
-    if names == (message.targets,) and message.with_routers:
-        return lambda frame, s, at: any(x // len(at) == s for x in frame[5])
-    if names == (message.targets,):
-        return lambda frame, s, at: s in frame[5]
-    if len(names) == 2 and has_ring:
-        return lambda frame, s, at: frame[3] in (s, NONE) or at.is_within(s, frame[2], *frame[5])
-    return None
-
-
-class _Copies:
-    """What became of some frames of a publication. `arrived` has each node that got a copy, and when it last did."""
-
-    def __init__(self, p: Publication, frames: Sequence[Frame]) -> None:
-        self.frames, self.last = frames, Stop(p.t, p.node)
-        self.arrived = arrived = {p.node: p.t}
-        self.drops: list[tuple[float, int, int, int]] = []  # time, sender, receiver, reason
-        self.is_flood, last_s = False, p.t
-        for _, _, v, to, _, _, outcomes in frames:
-            self.is_flood |= to == NONE
-            for t, w, reason in outcomes:
-                if reason != NONE:
-                    self.drops.append((t, v, w, reason))
-                elif t >= arrived.get(w, t):
-                    arrived[w] = t
-                    if t >= last_s:
-                        last_s, self.last = t, Stop(t, w)
-
-    def end_of_route(self) -> Stop:
-        """Return the last loss that no later copy made up for, or else the last arrival."""
-        for t, v, w, reason in sorted(self.drops, reverse=True):
-            is_resent = any(
-                frame[2] == v and frame[1] >= t and frame[6] != [(t, w, reason)] for frame in self.frames
-            )
-            if self.arrived.get(w, -1.0) < t and not is_resent:
-                return Stop(t, v, CAUSE_OF_DROP[REASONS[reason]])
-        # A frame has no outcome if its sender failed while the frame was waiting for the radio.
-        if self.frames and len(self.frames) < KEPT_SENDS and not (frame := self.frames[-1])[6]:
-            return Stop(frame[1], frame[2], "dead-link")
-        return self.last
-
-    def end_of_flood(self, s: int, at: Structure) -> Stop:
-        """Return what happened on the working links that lead from the nearest holders towards s."""
-        if s in self.arrived:
-            return Stop(self._first_arrival_s(s), s)
-        if not (border := at.links.border(self.arrived, s)):
-            return self.last._replace(cause="dead-link")
-        if drops := [drop for drop in self.drops if drop[1:3] in border]:
-            # A weak signal comes last, because such links often fail without harm.
-            t, v, _, reason = min(drops, key=lambda drop: (drop[3] == FADING, drop))
-            return Stop(t, v, CAUSE_OF_DROP[REASONS[reason]])
-        nearest = {v for v, _ in border}
-        # A broadcast has no outcome at a neighbour that has moved away, or if its sender has failed.
-        for _, t, v, to, _, _, outcomes in self.frames if len(self.frames) < KEPT_SENDS else ():
-            if v in nearest and to == NONE:
-                return Stop(outcomes[0][0] if outcomes else t, v, "dead-link")
-        return max(Stop(self._first_arrival_s(v), v) for v in nearest)
-
-    def _first_arrival_s(self, v: int) -> float:
-        times = (t for frame in self.frames for t, w, reason in frame[6] if w == v and reason == NONE)
-        return self.arrived[v] if v == self.frames[0][2] else min(times, default=self.arrived[v])
-
-
-class _Inquiry:
-    """Applies the rule to the misses of one publication."""
-
-    def __init__(self, rule: Rule, p: Publication, trail: Trail) -> None:
-        self._rule, self._p, self._trail = rule, p, trail
-        self._unroutable = [frame for frame in trail.frames if frame[0] == NONE]
-        # Each frame has its test and the structure for it, or no test if it serves everybody.
-        self._frames = [
-            (frame, self._test(frame), self._moment(frame[1]).structure)
-            for frame in trail.frames
-            if frame[0] != NONE
-        ]
-        self._is_general = all(test is None for _, test, _ in self._frames)
-
-    def _moment(self, t: float) -> Moment:
-        """Return the moment that stands for time t."""
-        is_soon = t - self._p.t <= self._rule.gap_s
-        return self._trail.moment if is_soon else self._rule.evidence.moment_at(t)
-
-    def _test(self, frame: Frame) -> Serves | None:
-        if (declared := self._rule.serves[frame[4]]) is not None:
-            return declared
-        if self._rule.messages[frame[4]].is_far:
-            return self._is_addressed
-        return None if frame[3] == NONE else self._leads_towards
-
-    @cached_property
-    def _addressees(self) -> set[int]:
-        return {frame[5][0] for frame, test, _ in self._frames if test == self._is_addressed}
-
-    def _is_addressed(self, frame: Frame, s: int, at: Structure) -> bool:
-        """A message to a distant node may be for a broker, and so for every subscriber without a message of its own."""
-        return frame[5][0] == s or s not in self._addressees
-
-    def _leads_towards(self, frame: Frame, s: int, at: Structure) -> bool:
-        """Any other unicast must follow the nodes' own tree, or without a tree, come closer to the subscriber."""
-        v, w = frame[2:4]
-        if w == s:
-            return True
-        if at.has_tree:
-            return (v, w) in (at.path(self._p.node, s) or ())
-        hops = at.links.hops_to(s)
-        return w in hops and hops[w] < hops.get(v, len(at))
-
-    @cached_property
-    def _all_copies(self) -> _Copies:
-        return _Copies(self._p, [frame for frame, _, _ in self._frames])
-
-    def cause(self, s: int) -> str:
-        """Return the cause for which subscriber s has missed the publication."""
-        p, first = self._p, self._trail.moment
-        if self._is_general:
-            copies = self._all_copies
-        else:
-            copies = _Copies(p, [frame for frame, test, at in self._frames if not test or test(frame, s, at)])
-        stop = self._stop(copies, s)
-        states = self._rule.evidence.presence_since(s, p.number)
-        if len(states) > 1 and self._has_left(s, states[1:], stop):
-            return "left"
-        if stop.cause:
-            return stop.cause
-        last = self._moment(stop.t)
-        if last is not first and (found := self._in_state(last, stop.node, s, (stop.node, s), states[0])):
-            return found
-        return self._in_state(first, p.node, s, (s, *copies.arrived), states[0]) or "not-forwarded"
-
-    def _stop(self, copies: _Copies, s: int) -> Stop:
-        """Return where the copies for s ended, also if a node had no route for its copy, or failed while it held one."""
-        trail = self._trail
-        stop = copies.end_of_flood(s, trail.moment.structure) if copies.is_flood else copies.end_of_route()
-        for t, addressee in trail.crashed:
-            if addressee == s or (addressee == NONE and not stop.cause and not copies.is_flood):
-                return Stop(t, stop.node, "dead-link")
-        for _, t, v, *_ in () if stop.cause or stop.node == s else self._unroutable:
-            if (t, v) == stop[:2]:
-                return stop._replace(cause="dead-link")
-        return stop
-
-    def _subscribed_s(self, state: Presence) -> float | None:
-        """Return since when a node has wanted the publication, or None if it does not want it or is switched off."""
-        topics, channel = self._rule.topics, self._p.channel
-        times = (t for topic, t in state.subscriptions if topics.matches(topic, channel))
-        return min(times, default=None) if state.is_alive else None
-
-    def _has_left(self, s: int, later: Sequence[Presence], stop: Stop) -> bool:
-        """Return whether s left before the copies ended. If it came back in time, a lost copy counts instead."""
-        end_s = max([stop.t, *(t for t, v in self._trail.held if v == s)])
-        absent = [self._subscribed_s(state) is None for state in later if state.t <= end_s]
-        return any(absent) and (absent[-1] or not stop.cause)
-
-    def _in_state(self, at: Moment, start: int, s: int, nodes: Iterable[int], state: Presence) -> str:
-        """Return the cause that the state at this moment shows between `start` and s, or at these nodes; or else ""."""
-        rule = self._rule
-        # Where nodes keep publications, a broken tree only delays them.
-        if not rule.keeps and (layer := at.structure.broken_layer(start, s)):
-            return layer
-        if not at.wrong:
-            return ""
-        since = self._subscribed_s(state)
-        if since is not None and rule.is_spreading(self._p, s, since, at):
-            return "new-subscription"
-        return "" if at.wrong.isdisjoint(nodes) else "routes"
+def _without_frame(stop: Stop, s: int, trail: Trail, unroutable: Sequence[Frame], *, is_flood: bool) -> Stop:
+    """Return another stop if a node failed while it held the copy for s, or if the last node had no route for it."""
+    t, v, lost = stop
+    for crash_s, addressee in trail.crashed:
+        if addressee == s or (addressee == NONE and not lost and not is_flood):
+            return crash_s, v, "dead-link"
+    has_no_route = not lost and v != s and any(frame[1:3] == (t, v) for frame in unroutable)
+    return (t, v, "dead-link") if has_no_route else stop
