@@ -3,8 +3,8 @@
 Each layer is compared with the layer below as the nodes have it, and not with the ground truth: a tree that is not the
 shortest, or a ring that is about to be renumbered, still carries publications.
 
-The links of node v are the rows `offset[v]` up to `offset[v + 1]` of `link`, as in `engine.compiled.kernel`. The steps write
-into `found`, which has the rows below and a column for each node.
+The links of node v are the rows `offset[v]` up to `offset[v + 1]` of `link`, as in `engine.compiled.kernel`. The steps
+write into `found`, which has the rows below and a column for each node.
 """
 
 from collections.abc import Callable, Collection

@@ -34,7 +34,7 @@ class Links:
         self._hops_to: dict[int, dict[int, int]] = {}
 
     @cached_property
-    def _working(self) -> list[set[int]]:
+    def working(self) -> list[set[int]]:
         """Each node's neighbours over working links."""
         rows = zip(self.parts[0].rows, self.parts[1].rows, strict=True)
         reached = [set(compress(*row)) for row in rows]
@@ -45,14 +45,14 @@ class Links:
         if s not in self._hops_to:
             hops = self._hops_to[s] = {s: 0}
             for v in (queue := [s]):
-                new = self._working[v].difference(hops)
+                new = self.working[v].difference(hops)
                 hops |= dict.fromkeys(new, hops[v] + 1)
                 queue += new
         return self._hops_to[s]
 
     def border(self, holders: Container[int], s: int) -> set[Hop]:
         """Return the links that lead towards s from the holders that are nearest to it."""
-        seen, level, working = {s}, {s}, self._working
+        seen, level, working = {s}, {s}, self.working
         while level:
             if found := {(w, v) for v in level for w in working[v] if w in holders}:
                 return found

@@ -225,7 +225,7 @@ def _working_links(simulation: Simulation) -> Links:
     sim = simulation.readable()
     peers = [list(row) for row in sim.peers]
     works = [[w in near for w in row] for row, near in zip(peers, map(set, sim.receiver_nodes), strict=True)]
-    return Links(Part(peers.copy), Part(works.copy), None)
+    return Links(Part(peers.copy), Part(works.copy))
 
 
 def _may_withhold(recorder: Recorder, p: Publication) -> bool:

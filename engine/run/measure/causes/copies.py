@@ -125,11 +125,14 @@ class Copies:
             return self._first_arrival_s(s), s, ""
         if not (border := at.links.border(self.arrived, s)):
             return *self.last[:2], "dead-link"
-        if drops := [drop for drop in self.drops if drop[1:3] in border]:
-            # A weak signal comes last, because such links often fail without harm.
+        nearest, drops = {v for v, _ in border}, [drop for drop in self.drops if drop[1:3] in border]
+        silent = nearest.difference(frame[2] for frame in self.frames)
+        # A weak signal comes last, even after a silent node, because such links often fail without harm.
+        if silent and drops and all(drop[3] == FADING for drop in drops):
+            nearest = silent
+        elif drops:
             t, v, _, reason = min(drops, key=lambda drop: (drop[3] == FADING, drop))
             return t, v, CAUSE_OF_DROP[REASONS[reason]]
-        nearest = {v for v, _ in border}
         # A broadcast has no outcome at a neighbour that has moved away, or if its sender has failed.
         for _, t, v, to, _, _, outcomes in self.frames if len(self.frames) < KEPT_SENDS else ():
             if v in nearest and to == NONE:
