@@ -23,6 +23,7 @@ const row = (node: string, t: number | null, way: number[]): WhyRow => ({
   state: t === null ? 'missed' : 'arrived',
   t,
   way,
+  stopped_at: null,
   kind: '',
   title: '',
   text: '',
