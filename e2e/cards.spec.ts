@@ -121,7 +121,13 @@ test('a card opens in the heading of the map, and Details opens the drawer @slow
     await clickNode(page, '0')
     await showDetails(page)
     await expect(card(page)).toHaveCount(0)
-    await expect(drawer(page).getByRole('tab')).toHaveText(['Node 0', 'In flight', 'Events', 'Totals'])
+    await expect(drawer(page).getByRole('tab')).toHaveText([
+      'Node 0',
+      'In flight',
+      'Events',
+      'Totals',
+      'Metrics',
+    ])
     await expect(drawer(page)).toContainText('It still counts node 1 as a neighbour.')
     await drawer(page)
       .getByRole('button', { name: /^Neighbours .*who set this/ })

@@ -91,11 +91,13 @@
     story?.main.hasCost && ui.lesson === null && !session.poll && !run.hunting && !run.real,
   )
 
-  /** The metrics say where the missed deliveries stopped. */
+  /** The metrics say where the missed deliveries stopped, except those of the warm-up. */
   const leadsToCauses = $derived(
     ui.drawer !== 'metrics' &&
       !(ui.parts || ui.presenting || run.real || run.hunting || media.phone) &&
-      comparison.runs.some(({ publications }) => publications.some((p) => missedBy(p).length)),
+      comparison.runs.some(({ publications, effective }) =>
+        publications.some((p) => p.t >= (effective?.warmup_s ?? 0) && missedBy(p).length),
+      ),
   )
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
