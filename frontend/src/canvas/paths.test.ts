@@ -124,7 +124,7 @@ describe('the paths of publications', () => {
     const { paths, send, read } = setUp()
     paths.offered = 1
     for (let p = 1; p < 12; p++) send(p, p > 1 ? 6 : 3, 4, p)
-    read(20)
+    read(12)
     paths.choose(1)
     expect(ends(paths.path)).toBe('34')
   })
