@@ -6,7 +6,7 @@ import { METRICS } from '../wire/metrics.gen'
 import { REMOVED_METRICS } from '../wire/removedMetrics.gen'
 import { isObject, formatNumber, plainAxes } from './document'
 import type { SweepDocument } from './document'
-import { familyNamed, familyOfPart } from './stacks/families'
+import { FAMILIES, familyNamed, familyOfPart } from './stacks/families'
 
 export interface Measure {
   name: string
@@ -58,7 +58,10 @@ export function measuresOf(
 ): Measure[] {
   const serves = protocol?.services.includes('publish') ?? true
   const declared = serves
-    ? Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family)
+    ? [
+        ...Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family),
+        ...FAMILIES.flatMap(({ parts }) => parts.map(({ metric }) => metric)),
+      ]
     : [ALL_TRANSMISSIONS, 'events']
   return (names.length ? names : declared)
     .filter((name) => name !== 'end_s')

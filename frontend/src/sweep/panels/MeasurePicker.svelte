@@ -18,10 +18,11 @@
   let { draft, onchoose, chosen, recorded = [] }: Props = $props()
   let open = $state(false)
   const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
+  const possible = $derived(measuresOf(draft.protocol, draft.measurable, compared).map(({ name }) => name))
   const listed = $derived(
-    measuresOf(draft.protocol, byFamily(draft.measurable, draft.measured), compared).filter(
-      ({ name }) => !recorded.includes(name),
-    ),
+    byFamily(possible, draft.measured)
+      .filter((name) => !recorded.includes(name))
+      .map((name) => measureOf(name, draft.protocol, compared)),
   )
   const groups = $derived(
     [
