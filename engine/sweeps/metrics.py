@@ -16,7 +16,7 @@ from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_
 from engine.sweeps.goal import LONGEST_NAME
 from engine.sweeps.grid import Sweep
 
-MOST_METRICS = 100
+MOST_METRICS = 150
 TALLIES = (
     "publications", "expected", "delivered", "missed", "subscribed", "received", "duplicates", "transmissions", "hops",
 )  # fmt: skip

@@ -14,7 +14,7 @@ from engine.scenario.schedule import Schedule
 
 MOST_COMMANDS = 2_000
 """After so many commands, the rest of the run is extrapolated."""
-STEP_S, ARRAY_S, LINK_S = 2e-9, 1e-5, 1e-5
+STEP_S, ARRAY_S, LINK_S = 5e-10, 5e-6, 1e-5
 """The time of a step and of a NumPy operation in the exact algorithm, and of a link in the approximation."""
 
 
@@ -47,7 +47,7 @@ def optima_seconds(scenario: Settled, network: Network) -> float:
 
 
 def _seconds(network: Network, subscribers: int) -> float:
-    n, subsets = network.n, 2 ** min(subscribers, MOST_SUBSCRIBERS)
+    n, subsets = network.n, 2.0 ** min(subscribers, MOST_SUBSCRIBERS)
     if subscribers > MOST_SUBSCRIBERS or n > MOST_NODES:
         return LINK_S * (len(network.links) + 100)
     return STEP_S * (3.0**subscribers * n + subsets * n**2 + n**3) + ARRAY_S * (subsets + n)

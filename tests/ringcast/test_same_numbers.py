@@ -20,7 +20,7 @@ pytestmark = pytest.mark.filterwarnings(
 
 
 def sweep_row(scenario, names):
-    """Return the only row of a sweep of this scenario. A sweep takes at most 100 metrics."""
+    """Return the only row of a sweep of this scenario. A sweep takes only so many metrics."""
     row = {}
     for k in range(0, len(names), 100):
         asked = {"version": 1, "base": scenario, "repetitions": 1, "metrics": names[k : k + 100]}

@@ -17,7 +17,7 @@ from engine.run.run import Run
 from engine.run.simulation.copies import find_copies
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from engine.sweeps.metrics import metrics_of
+from engine.sweeps.metrics import MOST_METRICS, metrics_of
 from ringcast import Protocol, Publication, message
 from ringcast.declare import Count
 from spark_batch.executor.play import Player
@@ -163,7 +163,9 @@ def test_a_sweep_records_the_counters_of_each_protocol():
     ]
 
 
-@pytest.mark.parametrize("names", [("a`b",), ("Lost", "lost"), ("x" * 100,), tuple(map(str, range(100)))])
+@pytest.mark.parametrize(
+    "names", [("a`b",), ("Lost", "lost"), ("x" * 100,), tuple(map(str, range(MOST_METRICS)))]
+)
 def test_a_sweep_refuses_counter_names_that_cannot_be_column_names(names):
     class Counting(MyFlood):
         metrics = dict.fromkeys(names, Count())

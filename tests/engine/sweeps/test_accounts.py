@@ -10,6 +10,7 @@ from engine.sweeps import load_sweep
 from engine.sweeps.growth import growth
 from engine.sweeps.metrics import FAMILIES
 from engine.sweeps.optimum_time import optima_seconds
+from engine.sweeps.problems import sweep_warnings
 from spark_batch.executor.play import Player
 from tests.engine.support import publish, subscribe
 
@@ -101,3 +102,9 @@ def test_the_forecast_counts_an_optimum_again_only_after_a_change():
     once, cut = seconds(publish("0", 5)), {"t": 6, "do": "fail-link", "link": ["0", "1"]}
     assert seconds(publish("0", 5), publish("1", 7)) == once > 0
     assert seconds(publish("0", 5), cut, publish("1", 7)) == 2 * once
+
+
+def test_results_with_an_approximate_optimum_say_at_most():
+    sweep = sweep_of(["optimum"])
+    assert sweep_warnings(sweep, {}) == []
+    assert "at most" in sweep_warnings(sweep, {}, is_approximate=True)[0]
