@@ -5,7 +5,7 @@ the evidence does not grow with the frames and moments of a long run.
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass, field
 from operator import attrgetter, itemgetter
@@ -110,20 +110,22 @@ class Evidence:
         """Return the same evidence, which another run can extend without changing this one."""
         other = copy(self)
         other.settled, other.presence = dict(self.settled), {v: list(x) for v, x in self.presence.items()}
-        other.trails = {
-            number: Trail(x.moment, [(*f[:-1], list(f[-1])) for f in x.frames], list(x.held), list(x.crashed))
-            for number, x in self.trails.items()
-        }
-        other._share_outcomes()
+        other._take_trails((k, x.moment, x.frames, x.held, x.crashed) for k, x in self.trails.items())
         return other
 
-    def _share_outcomes(self) -> None:
-        """Give a frame with several publications one list of outcomes again, after the trails were copied."""
-        shared: dict[int, list[Outcome]] = {}
-        for trail in self.trails.values():
-            trail.frames = [
-                f if f[0] < 0 else (*f[:-1], shared.setdefault(f[0], f[-1])) for f in trail.frames
-            ]
+    def _take_trails(self, trails: Iterable[Sequence[Any]]) -> None:
+        """Copy these numbers with the fields of their trails. A frame with several publications stays a single frame."""
+        shared: dict[int, Frame] = {}
+
+        def copied(frame: Sequence[Any]) -> Frame:
+            seq, t, v, to, kind, scope, outcomes = frame
+            made = seq, t, v, to, kind, scope, [(when, w, reason) for when, w, reason in outcomes]
+            return made if seq < 0 else shared.setdefault(seq, made)
+
+        self.trails = {
+            number: Trail(moment, list(map(copied, frames)), list(held), list(crashed))
+            for number, moment, frames, held, crashed in trails
+        }
         self.tidy()
 
     def as_plain(self) -> dict[str, Any]:
@@ -159,11 +161,11 @@ class Evidence:
         def moment(t: float, numbers: dict[str, int], wrong: list[int], calm_s: float) -> Moment:
             return Moment(t, structure(numbers), frozenset(wrong), calm_s)
 
-        made.trails = {number: Trail(moment(*first), *rest) for number, first, *rest in saved["trails"]}
+        trails = [(number, moment(*first), *rest) for number, first, *rest in saved["trails"]]
         made.settled = {number: dict(zip(*lists, strict=True)) for number, *lists in saved["settled"]}
         made.moments = [moment(*x) for x in saved["moments"]]
         made.presence = {v: [Presence(*x) for x in states] for v, states in saved["presence"]}
         made.structure = saved["structure"] and structure(saved["structure"])
         made.calm_s, made.faulty_until_s = saved["times"]
-        made._share_outcomes()
+        made._take_trails(trails)
         return made

@@ -17,7 +17,9 @@ CAUSES = {
     "dead-link": Cause(
         "Failed link, not yet noticed", "a failed link", "A link or node on the route had failed unnoticed."
     ),
-    "neighbours": Cause("Neighbours", "a link that was not accepted", "A node did not accept a working link."),
+    "neighbours": Cause(
+        "Neighbours", "a link that was not accepted", "A node did not accept a working link."
+    ),
     "tree": Cause("Tree", "a gap in the tree", "The tree did not join publisher and subscriber."),
     "ring": Cause("Ring", "a gap in the ring", "The ring positions between them did not fit together."),
     "routes": Cause("Routes", "a missing or outdated route", "A routing entry was missing or outdated."),
