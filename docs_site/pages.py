@@ -33,6 +33,7 @@ from docs_site.markup import SITE
 DOCS = ROOT / "docs"
 PARTS: dict[str, Callable[..., str]] = {
     "browsers": browsers.sentence,
+    "causes": sweeps.causes,
     "class": authoring.protocol_class,
     "commands": command_line.reference,
     "comparison": comparison.tables,

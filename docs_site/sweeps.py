@@ -5,6 +5,7 @@ from collections.abc import Iterable
 
 from docs_site.field_table import Links, Model, default, fields, meaning
 from docs_site.markup import blocks, plain, sentence, table
+from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.live_metric_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.metrics import METRICS, Metric
 from engine.sweeps.axes import Steps, Zip
@@ -41,6 +42,12 @@ def document_fields(part: str = "document") -> str:
     """Return the table of the fields of a sweep document, or of one of its parts in MODELS."""
     rows = [(f"`{name}`", default(x), meaning(x, LINKS)) for name, x in fields(MODELS[part]).items()]
     return table(("field", "default", "meaning and values"), rows)
+
+
+def causes() -> str:
+    """Return the table of the causes of a missed delivery."""
+    rows = [(f"`{name}`", cause.title, cause.sentence) for name, cause in CAUSES.items()]
+    return table(("cause", "title", "meaning"), rows)
 
 
 def metrics(*groups: str) -> str:
