@@ -12,6 +12,7 @@ from engine.run.measure.metrics import METRICS
 from engine.run.measure.reach import Reach, recovery_standings, standing_for, standings
 from engine.sweeps import load_sweep
 from engine.sweeps.incomparable import incomparable_points
+from engine.sweeps.metrics import FAMILIES
 from engine.sweeps.reach import Reaches
 from tests.engine.support import play, publish, slow_unless, subscribe
 
@@ -47,8 +48,10 @@ def swept(runs, path, values):
     reaches = Reaches(sweep)
     reaches.add({"point": range(len(runs)), **columns(map(results, runs))})
     points = reaches.added_to([{"point": k} for k in range(len(runs))])
+    # A sweep replaces the name of such a family by the names of its members.
+    column = {name: f"{name}.ring" if name in FAMILIES else name for name in NAMES}
     by_metric = [
-        {name: x.get("metric_standings", {}).get(name, x["standings"])[path] for name in NAMES}
+        {name: x.get("metric_standings", {}).get(column[name], x["standings"])[path] for name in NAMES}
         for x in points
     ]
     return by_metric, incomparable_points(sweep, len(runs)), reaches.warning()
