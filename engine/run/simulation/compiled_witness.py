@@ -76,7 +76,7 @@ class CompiledWitness(Witness):
         simulation, sim = self.simulation, self.simulation.sim
         wrong = frozenset(sim.survey(judge=judge and simulation.counts_compiled))
         if judge and not simulation.counts_compiled:
-            wrong = self._wrong_nodes()
+            wrong = self.wrong_nodes()
         if self._columns is not sim.columns:  # the arrays are new, so their bytes cannot be compared
             self._columns, self._bytes, self._tables = sim.columns, {}, self._find_tables()
         np.equal(sim.net.link[:, kernel.L_WORKS], kernel.WORKS, out=self._tables["works"][0])

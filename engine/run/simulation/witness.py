@@ -39,7 +39,7 @@ class Witness:
         self.has_ring = self.paths.keys() >= {*RING}
         self.is_judged = spec.layers[-1].judge is not None
         # Without a tree or a judge, the links at the publication are all that the causes depend on.
-        has_state = spec.objects is None and (self.is_judged or self.has_tree)
+        has_state = spec.nodes.declares_state and (self.is_judged or self.has_tree)
         self.gap_s = GAP_S * time_scale if has_state else inf
         self._settle_s = spec.promised.settle_s * time_scale if spec.stabilises else NEVER
         self._holds_copies = spec.holds_only_to_send or not spec.overlays.keys().isdisjoint(
@@ -199,7 +199,7 @@ class Witness:
             evidence.faulty_until_s = 0.0
         return evidence.structure, wrong
 
-    def _wrong_nodes(self) -> frozenset[int]:
+    def wrong_nodes(self) -> frozenset[int]:
         """Judge the nodes now. The views still show the result of the latest sample."""
         legitimacy = self.simulation.legitimacy
         shown = legitimacy.bits
@@ -209,7 +209,7 @@ class Witness:
 
     def _read(self, known: Mapping[str, Part], *, judge: bool) -> tuple[dict[str, Part], frozenset[int]]:
         """Return the parts of the present structure that differ from the `known` parts, and the nodes as for `_look`."""
-        sim, wrong = self.simulation.readable(), self._wrong_nodes() if judge else frozenset[int]()
+        sim, wrong = self.simulation.readable(), self.wrong_nodes() if judge else frozenset[int]()
         fields = {part: attrgetter(path)(sim.st) for part, path in self.paths.items()}
         links, state = marshal.dumps((sim.peers, sim.receiver_nodes), 2), b""
         with suppress(ValueError):  # the rows about a node with very many neighbours are not plain lists
