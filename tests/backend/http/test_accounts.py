@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.backend.support import Serving, scenario
+from tests.backend.support import Serving, scenario, serving, settings_for
 
 SUBSCRIBERS = ("4", "12", "20", "24")
 CUT = scenario(
@@ -68,3 +68,16 @@ def test_the_optimal_route_does_not_reveal_a_hidden_fault(server: Serving) -> No
     hunt = scenario(topology={"kind": "grid", "rows": 2, "cols": 3}, events=events)
     id = server.create({"scenario": hunt, "from_s": 4, "play": False})["id"]
     assert server.http.get(f"/api/sessions/{id}/publications/1/optimum").json()["links"] is None
+
+
+def test_the_causes_survive_a_restart_of_the_server(tmp_path) -> None:
+    def missed(server, session):
+        runs = server.http.get(f"/api/sessions/{session['id']}/comparison?accounts=true").json()["runs"]
+        return {row["name"]: row["missed"] for row in runs[session["id"]]["accounts"]["causes"]}
+
+    with serving(settings_for(tmp_path)) as server:
+        session = server.create({"scenario": CUT, "from_s": 18, "play": False})
+        assert missed(server, session) == {"dead-link": 9}
+    with serving(settings_for(tmp_path)) as server, server.viewer(session) as viewer:
+        viewer.until(lambda m: isinstance(m, dict) and m["type"] == "run" and m["t"] == 18)
+        assert missed(server, session) == {"dead-link": 9}
