@@ -64,3 +64,15 @@ def test_a_loss_rate_is_charged_until_its_end_although_a_subscription_comes_betw
     report = run_report(run)
     assert missed_between(report, 90, 110) > 0
     assert charged(run) == {0: 0, 10: missed_between(report, 10, 110), 90: 0, 110: 0}
+
+
+@pytest.mark.parametrize("restored_s", [21.1, 40], ids=["a flap", "restored as the burst ends"])
+def test_a_burst_is_charged_again_after_the_recovery_from_another_fault(restored_s):
+    events = [subscribe("1"), *(publish("0", k + 0.25) for k in range(15, 80))]
+    events += [at(19, "fail-link", link=["3", "4"]), at(20, "loss-burst", loss=0.3, duration_s=20)]
+    events += [at(restored_s, "restore-link", link=["3", "4"]), at(22, "set-loss", loss=0.1)]
+    run = play(document_of("flooding", RING, events, 81, params={"hello_timeout_s": 8}, link_selection="off"))
+    report = run_report(run)
+    assert missed_between(report, 30, 40) > 0
+    assert missed_between(report, 50, inf) > 0
+    assert sum(charged(run).values()) == missed_between(report, 20, 40)
