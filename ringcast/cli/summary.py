@@ -178,8 +178,10 @@ def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:
     yield ", ".join(f"{name} {'not healed' if s is None else _seconds(s)}" for name, s in times.items())
     if last["kind"] == "fault" and (joined := last.get("joined")):
         yield f"the recovery includes later changes of subscriptions ({_commands(joined)})"
-    if healing["missed"]:
-        yield f"missed meanwhile: {healing['missed']:,} of the expected deliveries"
+    if total := healing["missed"]:
+        own = last["missed"] + last["kept"] + last["on_its_way"]
+        others = f" ({total:,} with the commands that belong to this fault)" if total > own else ""
+        yield f"missed meanwhile: {own:,} of the expected deliveries{others}"
     yield from _earlier_faults(earlier)
     if later:
         yield f"not counted: {plural(len(later), 'later fault')} without visible harm"

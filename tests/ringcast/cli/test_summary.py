@@ -76,6 +76,17 @@ def test_without_a_later_fault_the_time_is_that_of_the_start_up(events, cause):
     assert summary(run)["Healing"][0] == f"{healed(run)} after the start-up ({cause})"
 
 
+def test_a_repair_is_not_charged_with_the_misses_of_its_fault():
+    events = [subscribe("2"), *(publish("0", k / 2 + 0.25) for k in range(30, 150))]
+    events += [{"t": t, "do": do, "link": ["0", "1"]} for t, do in ((20, "fail-link"), (50, "restore-link"))]
+    run = play(document_of("single-tree", {"kind": "ring", "n": 6}, events, 90))
+    down, back = (sum(len(p.missing()) for p in run.publications if t <= p.t < t + 30) for t in (20, 50))
+    assert min(down, back) > 0
+    assert f"missed meanwhile: {back} of the expected deliveries ({down + back} with " in " ".join(
+        summary(run)["Healing"]
+    )
+
+
 def test_several_faults_are_counted():
     run = flooding(
         [fault(10), fault(10, node="0"), fault(20, "restore-node"), fault(20, "restore-node", "0")], 40
