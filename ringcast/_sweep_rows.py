@@ -48,12 +48,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
         "reach_warning": reaches.warning(),
         "incomparable": incomparable_points(sweep, MAX_POINTS, times) if times else [],
     }
-    is_approximate = "approximate_optima" in table.column_names and any(
-        table["approximate_optima"].to_pylist()
-    )
-    for warning in sweep_warnings(
-        sweep, summary, definitions_warning(sweep, table), is_approximate=is_approximate
-    ):
+    for warning in sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 

@@ -9,7 +9,7 @@ from engine.sweeps.incomparable import incomparable_warnings
 from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.warnings import Affected, in_rows, merged
 
-COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind", "titled_warnings")
+COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind", "titled_warnings", "approximate_optima")
 """The columns from which `Problems` are counted."""
 _IN_SUMMARY = ("runs_failed", "first_error", "runs_warned", "first_warning")
 """The fields of `Problems` that summary.json has under the same name."""
@@ -25,10 +25,11 @@ class Problems:
     runs_warned: int = 0
     first_warning: str | None = None
     kinds: Mapping[str, Affected] = field(default_factory=dict)  # what each kind of warning affects
+    has_approximate_optima: bool = False
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
-        """Count the problems in the `COLUMNS` of rows that are sorted by run. The columns of warnings are optional."""
+        """Count the problems in the `COLUMNS` of rows that are sorted by run. The columns after `error` are optional."""
 
         def count(name: str) -> tuple[int, str | None]:
             """Return the number of runs with a text in column `name`, and the first such text with its run number."""
@@ -36,7 +37,8 @@ class Problems:
             indices = [k for k, text in enumerate(texts) if text is not None]
             return len(indices), f"Run {columns['run'][indices[0]]}: {texts[indices[0]]}" if indices else None
 
-        return Problems(*count("error"), *count("warnings"), in_rows(columns))
+        is_approximate = any(columns.get("approximate_optima", ()))
+        return Problems(*count("error"), *count("warnings"), in_rows(columns), is_approximate)
 
     @staticmethod
     def of_summary(summary: Mapping[str, Any]) -> Problems:
@@ -51,6 +53,7 @@ class Problems:
             self.runs_warned + later.runs_warned,
             self.first_warning or later.first_warning,
             merged([*self.kinds.items(), *later.kinds.items()]),
+            self.has_approximate_optima or later.has_approximate_optima,
         )
 
     def as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
@@ -63,7 +66,8 @@ class Problems:
                 {"kind": None, "runs": self.runs_warned, "points": None, "message": self.warnings(runs)[-1]}
             ]
         counts = {name: getattr(self, name) for name in _IN_SUMMARY}
-        return {"runs_done": runs, **counts, "warnings": warnings}
+        approximate = {"has_approximate_optima": True} if self.has_approximate_optima else {}
+        return {"runs_done": runs, **counts, "warnings": warnings, **approximate}
 
     def warnings(self, runs: int) -> list[str]:
         """A message about the failed runs and a message about the runs with warnings, if there are such runs."""
@@ -87,13 +91,10 @@ def unfinished(sweep: Sweep, finished: int) -> str:
     return text if finished < sweep.runs else ""
 
 
-def sweep_warnings(
-    sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None, *, is_approximate: bool = False
-) -> list[str]:
+def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
     """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
 
     `summary` is summary.json of any format, or the result of `Problems.as_summary`. `outdated` warns about old metrics.
-    `is_approximate` says that some run has an approximate optimum.
     """
     problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
     failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
@@ -104,7 +105,7 @@ def sweep_warnings(
         *failures,
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),
-        _AT_MOST if is_approximate else None,
+        _AT_MOST if summary.get("has_approximate_optima") else None,
         *incomparable_warnings(sweep, summary.get("incomparable", ())),
     ]
     return list(filter(None, messages))

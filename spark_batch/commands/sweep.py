@@ -197,10 +197,7 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         sys.stderr.write(
             "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
         )
-    is_approximate = any(
-        x["metrics"].get("approximate_optima", {}).get("max") for x in summary.get("points", [])
-    )
-    for warning in sweep_warnings(sweep, summary, folder.format_warning(), is_approximate=is_approximate):
+    for warning in sweep_warnings(sweep, summary, folder.format_warning()):
         sys.stderr.write(f"warning: {warning}\n")
     if automatic := automatic_text(summary.get("automatic", {})):
         sys.stderr.write(f"automatic: {automatic}\n")

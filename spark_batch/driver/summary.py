@@ -132,7 +132,8 @@ class Summaries:
                 counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
                 self._reaches.add(table.select(counts).to_pydict())
                 self._automatic.add(table.select(AUTOMATIC_COLUMNS).to_pydict())
-                self._problems[first_run] = Problems.of_rows(table.select(COLUMNS).to_pydict())
+                problems = [name for name in COLUMNS if name in table.column_names]
+                self._problems[first_run] = Problems.of_rows(table.select(problems).to_pydict())
             # Statistics need to know only whether a run failed, so cut each error to "" and keep the nulls.
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)
             rows = table.select(column_names).append_column("error", error)

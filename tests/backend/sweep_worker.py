@@ -100,7 +100,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         here = [row for row in rows if row["point"] == point]
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
-    problems = Problems.of_rows({name: [row[name] for row in rows] for name in COLUMNS})
+    problems = Problems.of_rows({name: [row.get(name) for row in rows] for name in COLUMNS})
     tree = {"engine": ENGINE_VERSION, **problems.as_summary(sweep, len(rows))}
     reaches = Reaches(sweep)
     reaches.add({name: [row.get(name) for row in rows] for name in ("point", *REACH_COLUMNS)})

@@ -8,7 +8,7 @@
   import { media } from '../util/media.svelte'
   import { theme } from '../util/theme.svelte'
   import type { TypicalMiss } from '../wire/messages.gen'
-  import { bytesOf, headlineOf, largestCause, missesOf, type AccountedRun } from './accounts'
+  import { bytesOf, headlineOf, largestCause, missesOf, wordsOf, type AccountedRun } from './accounts'
   import AccountTable from './AccountTable.svelte'
   import type { ComparedFigures } from './figures'
   import { isWarmingUp, measuredTimeOf } from './findings'
@@ -36,8 +36,8 @@
   /** The selected cause in each run that has it. */
   const found = $derived(
     runs.flatMap(({ title, figures }, i) => {
-      const { typical, sentence = '' } = figures.accounts.causes.find(({ name }) => name === selected) ?? {}
-      return typical ? [{ i, title, typical, sentence }] : []
+      const typical = figures.accounts.causes.find(({ name }) => name === selected)?.typical
+      return typical ? [{ i, title, typical }] : []
     }),
   )
   const unjudged = $derived(
@@ -75,7 +75,7 @@
         testid="causes"
       />
       <p class="cause" data-testid="cause">
-        <span aria-live="polite">{found[0]?.sentence}</span>
+        <span aria-live="polite">{selected && wordsOf(selected).sentence}</span>
         <span data-unsaved>
           {#each found as { i, title, typical }, k (i)}
             {k ? (k < found.length - 1 ? ', ' : ' or ') : ''}<button

@@ -3,14 +3,7 @@ import { expect, it } from 'vitest'
 import { bytesOf, headlineOf, largestCause, missesOf, type AccountedRun } from './accounts'
 
 function runOf(title: string, tree: number, routes: number, more = {}, bytes: number[] = []): AccountedRun {
-  const causes = Object.entries({ tree, routes }).map(([name, missed]) => ({
-    name,
-    title: name,
-    obstacle: `the ${name}`,
-    sentence: '',
-    missed,
-    typical: null,
-  }))
+  const causes = Object.entries({ tree, routes }).map(([name, missed]) => ({ name, missed, typical: null }))
   const layers = bytes.map((sent, k) => ({ name: ['tree', 'routes'][k]!, title: '', bytes: sent }))
   return {
     title,
@@ -19,15 +12,15 @@ function runOf(title: string, tree: number, routes: number, more = {}, bytes: nu
 }
 
 it.each([
-  [[runOf('A', 1, 3)], 'A missed 4 deliveries. Of these, 75 % stopped at the routes.'],
-  [[runOf('A', 1, 0)], 'A missed 1 delivery. It stopped at the tree.'],
+  [[runOf('A', 1, 3)], 'A missed 4 deliveries. Of these, 75 % stopped at a missing or outdated route.'],
+  [[runOf('A', 1, 0)], 'A missed 1 delivery. It stopped at a gap in the tree.'],
   [
     [runOf('A', 600, 600), runOf('B', 0, 7)],
-    'A missed 1,200 deliveries, and B 7. Half of A’s misses stopped at the tree.',
+    'A missed 1,200 deliveries, and B 7. Half of A’s misses stopped at a gap in the tree.',
   ],
   [
     [runOf('A', 0, 0), runOf('B', 0, 7), runOf('C', 0, 0)],
-    'A missed no delivery, B 7 and C none. All of B’s misses stopped at the routes.',
+    'A missed no delivery, B 7 and C none. All of B’s misses stopped at a missing or outdated route.',
   ],
   [[runOf('A', 0, 0, { awaited: 1 })], 'A has missed no delivery so far.'],
   [[runOf('A', 0, 0), runOf('B', 0, 0)], 'Neither run has missed a delivery.'],

@@ -4,6 +4,7 @@ import type { Token } from '../canvas/theme'
 import { andList, count, percentOf, plural } from '../util/format'
 import { maxBy, sumBy } from '../util/lists'
 import { unitFor } from '../util/units'
+import { ACCOUNTS } from '../wire/accounts.gen'
 import type { Accounts, Figures } from '../wire/messages.gen'
 
 export interface AccountedRun {
@@ -26,6 +27,9 @@ export interface Account {
   text(value: number): string
 }
 
+/** Returns the engine's words for a cause. */
+export const wordsOf = (cause: string) => ACCOUNTS.causes[cause as keyof typeof ACCOUNTS.causes]
+
 const totalsOf = (rows: readonly AccountRow[], runs: readonly AccountedRun[]): number[] =>
   runs.map((_, i) => sumBy(rows, ({ values }) => values[i] ?? 0))
 
@@ -33,9 +37,9 @@ export const missedIn = ({ figures }: AccountedRun): number =>
   sumBy(figures.accounts.causes, ({ missed }) => missed)
 
 export function missesOf(runs: readonly AccountedRun[]): Account {
-  const rows = (runs[0]?.figures.accounts.causes ?? []).map(({ name, title }, k) => ({
+  const rows = (runs[0]?.figures.accounts.causes ?? []).map(({ name }, k) => ({
     name,
-    title,
+    title: wordsOf(name).title,
     color: causeColor(name),
     values: runs.map(({ figures }) => figures.accounts.causes[k]?.missed ?? 0),
   }))
@@ -74,10 +78,8 @@ function missesHeadline(runs: readonly AccountedRun[], worst: AccountedRun, name
     const n = missedIn(one)
     return `${one.title} ${i ? (n ? count(n) : 'none') : `missed ${n ? plural(n, 'delivery', 'deliveries') : 'no delivery'}`}`
   })
-  const [all, { missed, obstacle }] = [
-    missedIn(worst),
-    worst.figures.accounts.causes.find((cause) => cause.name === name)!,
-  ]
+  const all = missedIn(worst)
+  const { missed } = worst.figures.accounts.causes.find((cause) => cause.name === name)!
   const [these, only] =
     runs.length > 1 ? [`${worst.title}’s misses`, `${worst.title}’s miss`] : ['them', 'It']
   const part = missed === all ? 'All' : 2 * missed === all ? 'Half' : ''
@@ -88,7 +90,7 @@ function missesHeadline(runs: readonly AccountedRun[], worst: AccountedRun, name
       : part
         ? `${part} of ${these}`
         : `Of ${these === 'them' ? 'these' : these}, ${percentOf(missed, all)}`
-  return `${runs.length === 2 ? counts.join(', and ') : andList(counts)}. ${subject} stopped at ${obstacle}.`
+  return `${runs.length === 2 ? counts.join(', and ') : andList(counts)}. ${subject} stopped at ${wordsOf(name).obstacle}.`
 }
 
 /** Returns the headline of the accounts. If nothing was missed, it says so. It is empty if no delivery was expected. */

@@ -225,8 +225,7 @@ export class Result {
   /** The title and the unit of a column, which may be a metric that one of the sweep's protocols defines. */
   measureOf(name: string): Measure {
     const measure = measureOf(name, this.protocol, this.compared)
-    const isBound =
-      isOptimum(name) && this.summary?.points.some(({ metrics }) => metrics['approximate_optima']?.max)
+    const isBound = isOptimum(name) && this.summary?.has_approximate_optima
     return isBound ? { ...measure, title: `${measure.title} (at most)` } : measure
   }
 

@@ -252,10 +252,6 @@ export interface CatalogueEntry {
 export interface CauseFigures {
   /** as in the metric `missed_by.NAME` */
   name: string;
-  title: string;
-  /** completes "stopped at" */
-  obstacle: string;
-  sentence: string;
   missed: number;
   /** the middle one in time; null if there is none */
   typical: TypicalMiss | null;
@@ -1005,7 +1001,7 @@ export interface Figures {
   off_node?: string | null;
   /** the protocol's own metrics, if it has any, by column name, such as count.retries */
   own_metrics?: Record<string, OwnMetricFigure> | null;
-  /** only on request */
+  /** only on request; a testbed has none */
   accounts?: Accounts | null;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
@@ -3429,6 +3425,7 @@ export interface SweepSummary {
   warnings: SweepWarning[];
   /** the compared values that reach clearly fewer subscribers than their rivals */
   reach_warning: string | null;
+  has_approximate_optima?: boolean;
   incomparable?: SweepIncomparable[];
   /** by path: the only automatic value, the ends of a range of numbers, or several other values */
   automatic?: Record<string, unknown[]>;

@@ -46,7 +46,7 @@ export const SHAPES = {
 
   CatalogueEntry: {"name": "string", "title": "string", "summary": "string", "nodes": "number", "links": "number", "components": "number", "source": "string", "licence": "string", "range_m": {"any": ["number", "null"]}},
 
-  CauseFigures: {"name": "string", "title": "string", "obstacle": "string", "sentence": "string", "missed": "number", "typical": {"any": ["TypicalMiss", "null"]}},
+  CauseFigures: {"name": "string", "missed": "number", "typical": {"any": ["TypicalMiss", "null"]}},
 
   Caution: {"text": "string", "params": {"list": "string"}, "detail": {"any": ["WarningDetail", "null"]}},
 
@@ -538,7 +538,7 @@ export const SHAPES = {
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 
-  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "incomparable": {"any": ["undefined", {"list": "SweepIncomparable"}]}, "automatic": {"any": ["undefined", {"map": {"list": "unknown"}}]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "has_approximate_optima": {"any": ["undefined", "boolean"]}, "incomparable": {"any": ["undefined", {"list": "SweepIncomparable"}]}, "automatic": {"any": ["undefined", {"map": {"list": "unknown"}}]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 
