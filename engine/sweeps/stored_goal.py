@@ -9,6 +9,7 @@ from engine.sweeps.folder import Folder
 from engine.sweeps.goal import SweepGoal, load_goal
 from engine.sweeps.goal_checks import check_recorded
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import spelt_out
 
 GOAL_FILE = "goal.json"
 
@@ -40,7 +41,7 @@ def with_recorded_metrics(sweep: Sweep, folder: Folder) -> Sweep:
     if stored.base == sweep.base:
         check_recorded(stored, of_goal)
     listed = sweep.metrics
-    while listed and listed[-1] in of_goal.values():
+    while listed and listed[-1] in spelt_out(of_goal.values()):
         listed = listed[:-1]
     if stored.metrics[: len(listed)] != listed or not {*sweep.metrics} <= {*stored.metrics}:
         return sweep

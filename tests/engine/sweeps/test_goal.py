@@ -69,6 +69,12 @@ def test_a_goal_changes_the_sweep_only_by_the_metrics_that_it_adds():
     assert load_sweep(added.with_goal) == added
 
 
+def test_a_goal_on_the_optimum_fits_a_folder_that_has_it_after_other_metrics(tmp_path):
+    folder, goal = Folder(tmp_path), BYTES | {"minimise": "optimum"}
+    folder.claim(sweep_with(BYTES | {"bounds": [{"metric": "optimum", "at_most": 9}]}))
+    assert not folder.claim(with_recorded_metrics(sweep_with(goal), folder))
+
+
 def test_a_folder_accepts_every_goal_over_its_metrics_and_keeps_the_latest(tmp_path):
     folder, first = Folder(tmp_path), sweep_with(BYTES | {"bounds": [{"metric": "delay_s", "at_most": 1}]})
     folder.claim(first)
