@@ -3,8 +3,9 @@
 A sampled run often ends before its first publication, so the estimate follows from the commands alone.
 """
 
-from collections import defaultdict
+from collections import Counter
 
+from engine.commands.command import Command
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.networks.network import Network
@@ -20,30 +21,23 @@ STEP_S, ARRAY_S, LINK_S = 5e-10, 5e-6, 1e-5
 
 def optima_seconds(scenario: Settled, network: Network) -> float:
     """Return the rough time for all optima of a run. Publications share the work until subscribers or links change."""
-    schedule, subscribers = Schedule(scenario, network), defaultdict[str, set[str]](set)
-    solved, times_s, seconds = set[tuple[str, str]](), list[float](), 0.0
-    is_mobile = bool(scenario.mobility.ways(network, scenario.seed).legs)
-    for _ in range(MOST_COMMANDS + len(network.ids)):
-        if schedule.due is None or schedule.due > scenario.duration_s:
-            return seconds
-        _, event = schedule.pop()
-        if isinstance(event, Publish):
-            others = len(subscribers[event.topic] - {event.node})
-            # The exact algorithm has one table for all publishers that do not subscribe themselves.
-            is_shared = others <= MOST_SUBSCRIBERS and event.node not in subscribers[event.topic]
-            problem = (event.topic, "" if is_shared else event.node)
-            if event.t >= scenario.warmup_s:
-                times_s.append(event.t)
-                seconds += _seconds(network, others) if is_mobile or problem not in solved else 0.0
-                solved.add(problem)
-            continue
-        solved.clear()
-        if isinstance(event, Subscribe):
-            subscribers[event.topic].add(event.node)
-        elif isinstance(event, Unsubscribe):
-            subscribers[event.topic].discard(event.node)
-    span_s = times_s[-1] - times_s[0] if times_s else 0.0
-    return seconds * (scenario.duration_s - times_s[0]) / span_s if span_s else seconds
+    schedule, events = Schedule(scenario, network), list[Command]()
+    while (
+        schedule.due is not None
+        and schedule.due <= scenario.duration_s
+        and len(events) < MOST_COMMANDS + network.n
+    ):
+        events.append(schedule.pop()[1])
+    if not (times_s := [x.t for x in events if isinstance(x, Publish)]):
+        return 0.0
+    subscribers = Counter(x.topic for x in events if isinstance(x, Subscribe))
+    subscribers.subtract(x.topic for x in events if isinstance(x, Unsubscribe))
+    changes = sum(x.t > times_s[0] and not isinstance(x, Publish) for x in events)
+    count = len(times_s) if scenario.mobility.moves else min(len(times_s), changes + 1)
+    span_s = times_s[-1] - times_s[0]
+    is_cut = span_s and count > 1 and len(events) >= MOST_COMMANDS
+    factor = (scenario.duration_s - times_s[0]) / span_s if is_cut else 1
+    return count * factor * _seconds(network, max(subscribers.values(), default=0))
 
 
 def _seconds(network: Network, subscribers: int) -> float:
