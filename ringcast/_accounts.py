@@ -1,17 +1,18 @@
 """Lists the misses, costs, publications and messages of a finished run, for the tables of `ringcast.Run`."""
 
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Hashable, Sequence
 from typing import Any
 
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import AIRBORNE, DROP, REASONS, RECV, SEND, Record, plain_fields
 from engine.run.measure.books import Books
+from engine.run.measure.causes.misses import causes_of
 from engine.run.measure.costs import layer_of
-from engine.run.measure.optimum import optima_of, used_broadcasts
+from engine.run.measure.optimum import optima_of
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
-from ringcast.headless.replay import misses_of, replayed
+from ringcast.headless.replay import whole_trace
 
 type Rows = list[tuple[Any, ...]]
 
@@ -43,13 +44,13 @@ def misses(run: Run, books: Books, labels: Sequence[Hashable]) -> Rows:
     """Return a row of MISS_COLUMNS for each miss. Raises: ScenarioError"""
     return [
         (*_described(run, books.publications[number - 1], labels), labels[v], cause)
-        for (number, v), cause in misses_of(run).items()
+        for (number, v), cause in causes_of(run).items()
     ]
 
 
 def publications(run: Run, books: Books, labels: Sequence[Hashable]) -> Rows:
     """Return a row of PUBLICATION_COLUMNS for each publication after the warm-up."""
-    run.simulation.list_sends(run.publications)  # much faster for all at once
+    run.simulation.list_sends(run.publications)
     rows = []
     for p, optimum in zip(books.measured, optima_of(run, books.measured), strict=True):
         assert optimum is not None
@@ -58,7 +59,7 @@ def publications(run: Run, books: Books, labels: Sequence[Hashable]) -> Rows:
             len(p.expected) - len(p.missing()),
             None if books.untraced else p.transmissions,
         )
-        route = optimum.size, optimum.is_exact, used_broadcasts(run, p)
+        route = optimum.size, optimum.is_exact, run.publications[p.number - 1].is_broadcast
         rows.append((*_described(run, p, labels), *counts, *route))
     return rows
 
@@ -85,20 +86,17 @@ def messages(run: Run, books: Books, labels: Sequence[Hashable]) -> Rows:
         name = spec.messages[kind].name
         rows.append((round(record[1], 9), event, record[2], layer, name, *nodes, publication, reason, fields))
 
-    def read(records: Iterable[Record]) -> None:
-        for record in records:
-            if record[0] == SEND:
-                _, _, seq, _, v, to, kind, m = record
-                numbers = publications_in(m) if spec.messages[kind].shape == "publication" else ()
-                first = next((number for number in numbers if number > 0), 0)
-                sent[seq] = layers[kind][first > 0], known.get(first)
-                add(record, "send", v, to, fields=plain_fields(m, ids))
-            elif record[0] == AIRBORNE:
-                add(record, "on-air", record[4], record[5])
-            elif record[0] == RECV:
-                add(record, "receive", record[4], record[3])
-            elif record[0] == DROP:
-                add(record, "drop", record[4], record[3], REASONS[record[6]])
-
-    replayed(run, read)
+    for record in whole_trace(run):
+        if record[0] == SEND:
+            _, _, seq, _, v, to, kind, m = record
+            numbers = publications_in(m) if spec.messages[kind].shape == "publication" else ()
+            first = next((number for number in numbers if number > 0), 0)
+            sent[seq] = layers[kind][first > 0], known.get(first)
+            add(record, "send", v, to, fields=plain_fields(m, ids))
+        elif record[0] == AIRBORNE:
+            add(record, "on-air", record[4], record[5])
+        elif record[0] == RECV:
+            add(record, "receive", record[4], record[3])
+        elif record[0] == DROP:
+            add(record, "drop", record[4], record[3], REASONS[record[6]])
     return rows

@@ -17,12 +17,13 @@ from engine.run.measure.books import Books
 from engine.run.measure.columns import alternatives, declaration, parts_of, with_ratios
 from engine.run.measure.metrics import Results
 from engine.run.measure.percentiles import check_percentile, delay_percentiles
+from engine.run.measure.replay import check_same
 from engine.run.records.deliveries import made_between
 from engine.run.run import Run
-from engine.sweeps.metrics import measured, metrics_of
+from engine.sweeps.metrics import FAMILIES, measured, metrics_of, spelt_out
 from ringcast._messages import warn
 from ringcast._recording import Recording, interval_starts, need_recording
-from ringcast.headless.replay import check_same, restarted
+from ringcast.headless.replay import restarted
 
 
 def over_time(
@@ -68,12 +69,12 @@ def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
     for k, name in enumerate(names):
         if str(name).startswith("delay_s."):
             check_percentile(f"metrics[{k}]", name)
-        elif name not in offered:
+        elif name not in offered and name not in list(FAMILIES):
             problem = "not a metric that this protocol has for an interval of time"
             raise ScenarioError(f"metrics[{k}]", name, alternatives(name, offered), problem)
     for note in notes:
         warn(note)
-    return names
+    return list(spelt_out(names))
 
 
 def _wrong_before(run: Run, end_s: float) -> dict[str, int]:

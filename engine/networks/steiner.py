@@ -16,6 +16,8 @@ from importlib.util import find_spec
 from itertools import chain, combinations
 from typing import Any, NamedTuple
 
+from engine.core.pause_points import CHECK
+
 MOST_SUBSCRIBERS, MOST_NODES = 10, 500
 """The limits of the exact algorithm, which takes about 3^k n + 2^k n² + n³ steps for k subscribers and n nodes."""
 LINK_BYTES = 8
@@ -47,6 +49,8 @@ def steiner_tree(links: Iterable[Link] | bytes, terminals: Collection[int]) -> O
     `links` may be `packed`. The result is None if it needs NetworkX, and that is not installed.
     Raises: ValueError if the links do not join the terminals.
     """
+    if (check := CHECK.get()) is not None:  # the trees of a run can take far longer than its simulation
+        check()
     if len(distinct := list(dict.fromkeys(terminals))) < 2:
         return Optimum((), is_exact=True)
     return _tree(

@@ -19,7 +19,6 @@ from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.control_characters import write_json
-from engine.core.author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.device_info import hiding_secrets
@@ -30,7 +29,7 @@ from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.networks.builtin import catalogue
 from engine.radios.registry import load_radio
-from engine.run.measure.causes.misses import Misses
+from engine.run.measure.causes.misses import causes_of
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
 from engine.run.measure.radio_budget import percent
@@ -46,7 +45,6 @@ from ringcast.cli.commands import add_command
 from ringcast.cli.documents import list_formats, print_notes, print_reading
 from ringcast.cli.summary import labelled, print_rows, results
 from ringcast.cli.terminal_run import next_steps, wants_summary
-from ringcast.headless.replay import misses_of
 from ringcast.headless.switching import EVENTS_PER_SLICE, play_to_end
 from ringcast.headless.unwatched import start_run
 from ringcast.inputs.files import open_output, read_file
@@ -161,7 +159,9 @@ def _run(args: argparse.Namespace) -> int:
             args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
         )
         until_s = args.until or reported_s
-        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", until_s)
+        run = start_run(
+            scenario, "all" if args.trace else "none", args.engine, "--engine", until_s, causes=summarises
+        )
         end_s = until_s or run.scenario.duration_s
         write_trace = (
             partial(_write_trace, files.enter_context(open_output(args.trace))) if args.trace else _ignore
@@ -178,20 +178,10 @@ def _run(args: argparse.Namespace) -> int:
         if not (summarises and sys.stdout.isatty() and is_terminal()):
             print_notes([f"note: {note}" for note in notes])
             print_notes([f"warning: {warning}" for warning in document["warnings"]])
-        files.close()  # the results are complete, even if the second simulation is interrupted
         if summarises:
-            misses, unknown = _misses(run)
-            remarks = [
-                *labelled("Notes", notes + unknown),
-                *labelled("Warnings", document["warnings"] or ["none"]),
-            ]
-            print_rows(
-                [
-                    *results(document, run.protocol, misses, costs_of(Results(run))),
-                    *remarks,
-                    *next_steps(args),
-                ]
-            )
+            remarks = [*labelled("Notes", notes), *labelled("Warnings", document["warnings"] or ["none"])]
+            rows = results(document, run.protocol, causes_of(run), costs_of(Results(run)))
+            print_rows([*rows, *remarks, *next_steps(args)])
         print_notes(_verdict(run))
     return 0
 
@@ -214,15 +204,6 @@ def _notes(report: Report) -> list[str]:
     """Return the report's notes on link selection, on measured links, and on the radios' budget."""
     parts = (report.get("link_selection"), report.get("direct_links"))
     return [*(part["note"] for part in parts if part), *_budget_notes(report)]
-
-
-def _misses(run: Run) -> tuple[Misses, list[str]]:
-    """Return the causes of the run's misses, or else a note on why a second simulation could not find them."""
-    try:
-        with quiet():
-            return misses_of(run), []
-    except ScenarioError as error:
-        return {}, [f"The causes of the missed deliveries are unknown: {error.problem}."]
 
 
 def _budget_notes(report: Report) -> list[str]:

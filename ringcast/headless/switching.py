@@ -177,7 +177,14 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
         # If the cache lacks the code after all, `_refuse` aborts the set-up, and the code counts as missing.
         with suppress(NotCompiled):
             drawn = needs_layout(run.scenario)
-            return Run(run.scenario, trace="none", engine="compiled", compiling=_refuse, drawn=drawn)
+            return Run(
+                run.scenario,
+                trace="none",
+                engine="compiled",
+                compiling=_refuse,
+                drawn=drawn,
+                causes=run.records_causes,
+            )
     # A second process would not know a plug-in that a program has registered.
     if code not in _compilers and left_s > BACKGROUND_S and run.protocol.origin is None and has_free_core:
         with suppress(OSError):
@@ -186,7 +193,7 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
     if left_s <= READY_S["missing"] or (code in _compilers and _compilers[code].poll() is None):
         return None
     clear_progress()
-    return start_run(run.scenario, "none", "compiled", "engine")
+    return start_run(run.scenario, "none", "compiled", "engine", causes=run.records_causes)
 
 
 @cache

@@ -16,7 +16,15 @@ def needs_layout(scenario: Scenario) -> bool:
     return scenario.mobility.moves or any(event.new_nodes or event.edits_network for event in scenario.events)
 
 
-def start_run(scenario: Scenario, trace: str, engine: str, option: str, end_s: float | None = None) -> Run:
+def start_run(
+    scenario: Scenario,
+    trace: str,
+    engine: str,
+    option: str,
+    end_s: float | None = None,
+    *,
+    causes: bool = False,
+) -> Run:
     """Set up a run without viewers. Raises ScenarioError, which names `option` if the protocol cannot be compiled."""
     with CompilationNotice() as notice, redirect_stdout(sys.stderr):
         try:
@@ -27,6 +35,7 @@ def start_run(scenario: Scenario, trace: str, engine: str, option: str, end_s: f
                 compiling=notice.begin,
                 drawn=needs_layout(scenario),
                 planned_s=end_s,
+                causes=causes,
             )
         except OutsideSubset as outside:
             allowed = "auto or interpreted for this protocol"

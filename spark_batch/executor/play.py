@@ -7,6 +7,7 @@ from typing import Any
 
 from engine.compiled.permission import NotCompiled
 from engine.core.errors import OutsideSubset, ScenarioError
+from engine.core.pause_points import checking
 from engine.run.batch import play_one, results
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -46,7 +47,11 @@ class Player:
         metrics = needs if read else self.sweep.metrics
         try:
             if self.sweep.method == "routes":
-                return {"method": "routes", **play_routes(load_scenario(self.sweep.document(run)), metrics)}
+                with checking(self._timeout()):
+                    return {
+                        "method": "routes",
+                        **play_routes(load_scenario(self.sweep.document(run)), metrics),
+                    }
             return self._play_on_engine(run, read, metrics)
         except TimedOut:
             return NO_RESULT | {"error": f"timeout_s: not done within {self.sweep.timeout_s:g} s"}
@@ -59,18 +64,24 @@ class Player:
         except Exception as error:  # a bug in one run must not lose the others
             return NO_RESULT | {"error": f"{type(error).__name__}: {error}"}
 
-    def _play_on_engine(self, run: int, read: Callable[[Run], Row] | None, metrics: Collection[str]) -> Row:
-        """Simulate a run within the sweep's timeout."""
-        fields, engine = self.sweep.run(run), self._engine(run)
+    def _timeout(self) -> Callable[..., None]:
+        """Return a function that raises TimedOut once the sweep's timeout has passed from now."""
         deadline = self._clock() + self.sweep.timeout_s
 
-        def check_time(_: Run) -> None:
+        def check_time(*_: Run) -> None:
             if self._clock() > deadline:
                 raise TimedOut
 
+        return check_time
+
+    def _play_on_engine(self, run: int, read: Callable[[Run], Row] | None, metrics: Collection[str]) -> Row:
+        """Simulate a run within the sweep's timeout."""
+        fields, engine = self.sweep.run(run), self._engine(run)
         base, judged = self.sweep.base, need_judges(self.sweep.metrics)
         read = read or partial(results, metrics=self._rows.columns, only=True)
-        play = partial(play_one, base, fields, judged=judged, pause=check_time, metrics=metrics, _read=read)
+        play = partial(
+            play_one, base, fields, judged=judged, pause=self._timeout(), metrics=metrics, _read=read
+        )
         try:
             return play(engine)
         except OutsideSubset:

@@ -66,6 +66,12 @@ def test_empty_tables_have_the_same_columns_and_types():
         assert getattr(empty, name).dtypes.to_dict() == getattr(full, name).dtypes.to_dict()
 
 
+def test_a_time_series_takes_the_name_of_a_family():
+    series = on_a_square().over_time(11, ["missed_by", "bytes_for"])
+    assert series["missed_by.dead-link"].tolist() == series["missed"].tolist() == [0, 1]
+    assert series.filter(like="bytes_for.").sum(axis=1).tolist() == series["bytes"].tolist()
+
+
 def test_only_the_trace_includes_the_warm_up():
     run = on_a_square(warmup_s=21.5)
     assert (len(run.misses), len(run.publications), run.messages["publication"].nunique()) == (0, 0, 2)
@@ -82,7 +88,7 @@ def test_the_tables_are_of_the_class_that_ran_even_if_another_class_has_taken_it
 
 
 @pytest.mark.usefixtures("own_registry")
-@pytest.mark.parametrize("table", ["misses", "messages"])
+@pytest.mark.parametrize("table", ["misses", "publications", "messages"])
 def test_a_second_simulation_that_differs_is_refused(monkeypatch, table):
     run = on_a_square(Relay)
     monkeypatch.setattr(Relay, "is_silent", True)

@@ -95,7 +95,13 @@ class SessionBuilder:
         replayed = run is None
         if run is None:
             run = await self.load.build(
-                lambda: Run(load_scenario(stored_scenario(parked)), trace="none", engine="live", causes=True)
+                lambda: Run(
+                    load_scenario(stored_scenario(parked)),
+                    trace="none",
+                    engine="live",
+                    causes=True,
+                    links="latest",
+                )
             )
             start.goal = parked.t
         # Tell the viewers if the engine or a plug-in has changed since the session was stored.

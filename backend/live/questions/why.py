@@ -68,6 +68,15 @@ class Past:
         return run
 
 
+def numbered(run: Run, number: int) -> Publication:
+    """Return the publication with the number that a visitor has given. Raises ScenarioError."""
+    if not 1 <= number <= len(run.publications):
+        allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
+        problem = "there is no such publication"
+        raise DetailedError("publication", number, allowed, problem, kind="no-such-publication")
+    return run.publications[number - 1]
+
+
 @dataclass(frozen=True)
 class Question:
     """A request to explain a publication's deliveries, with a copy of the publication's current state."""
@@ -88,14 +97,10 @@ class Question:
     def about(cls, track: Track, number: int, subscriber: str | None = None) -> Question:
         """Create the request for publication `number`. Call this in the session's task. Raises ScenarioError."""
         run = track.present
-        if not 1 <= number <= len(run.publications):
-            allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
-            problem = "there is no such publication"
-            raise DetailedError("publication", number, allowed, problem, kind="no-such-publication")
+        publication = numbered(run, number)
         if subscriber is not None and subscriber not in run.network.ids:
             raise ScenarioError("subscriber", subscriber, "the id of a node", "there is no such node")
         v = None if subscriber is None else run.network.ids.index(subscriber)
-        publication = run.publications[number - 1]
         # The run keeps changing the publication, so the worker thread gets a copy of its current state.
         copy = replace(
             publication,

@@ -95,7 +95,7 @@ class DescriptionStream:
             return {}
         found: dict[Key, Any] = {(n, "intervals"): one for n, one in self._intervals.described.items()}
         for number, one in self._recorder.described.items():
-            if one.is_broadcast or one.air["has_air_time"]:
+            if one.air["has_air_time"] or self.run.publications[number - 1].is_broadcast:
                 found[number, "air"] = one.air
         return {key: found[key] for key in sorted(found)}
 

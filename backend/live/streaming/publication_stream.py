@@ -105,7 +105,7 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
         messages=p.transmissions,
         done=p.expected <= p.delivered.keys(),
         final=is_at_rest(run, p),
-        is_broadcast=any(to < 0 for _, _, to, _ in p.sends),
+        is_broadcast=p.is_broadcast,
         is_by_subscriber=p.is_by_subscriber,
     )
 

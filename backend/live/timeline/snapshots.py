@@ -151,7 +151,15 @@ class Snapshots:
             return run
         saved = None if snapshot is None else zlib.decompress(snapshot.data)
         judged |= self.engine == "compiled"  # it may leave a snapshot
-        return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved, causes=True)
+        return Run(
+            scenario,
+            trace="none",
+            engine=self.engine,
+            judged=judged,
+            saved=saved,
+            causes=True,
+            links="latest",
+        )
 
     def shortly_before(self, run: Run, t: float) -> Run | None:
         """Return an unjudged run at or before time t, unless it needs over `SHORT_EVENTS` events to catch up with `run`."""
@@ -199,7 +207,9 @@ class Snapshots:
             raise OutsideSubset(title, ["its machine code is not there yet"])
 
         try:
-            return Run(scenario, trace="none", engine="compiled", compiling=refuse, causes=True)
+            return Run(
+                scenario, trace="none", engine="compiled", compiling=refuse, causes=True, links="latest"
+            )
         except OutsideSubset:
             return None
 

@@ -43,7 +43,7 @@ def _pairwise(spec: ProtocolSpec) -> bool:
 def build(scenario: Scenario, settings: Settings) -> Run:
     """Build the run of a new session in a worker thread. Raises ScenarioError if it is invalid or too large."""
     _check_before_building(scenario, settings)
-    run = Run(scenario, trace="none", engine="live", causes=True)
+    run = Run(scenario, trace="none", engine="live", causes=True, links="latest")
     _check(len(run.network.ids), run.protocol, settings)
     _check_movement(run.simulation.movement, len(run.network.ids))
     return run

@@ -237,7 +237,7 @@ class Track:
             saved = None  # if the state of a plug-in cannot be saved, the copy replays from the start
             with suppress(ProtocolBug, PluginError):
                 saved = run.kept()
-            run = Run(run.scenario, trace="none", saved=saved, causes=True)
+            run = Run(run.scenario, trace="none", saved=saved, causes=True, links="latest")
         run.advance(self.run.now)
         return run
 

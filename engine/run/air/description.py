@@ -19,7 +19,6 @@ class Description:
 
     def __init__(self, air: Air, message_names: Sequence[str]) -> None:
         self.air, self._message_names = air, message_names
-        self.is_broadcast = False
         self.withheld: dict[int, Withheld] = {}
         self.misses: dict[tuple[int, int], Miss] = {}
         """By sequence number and receiver: the loss that explains a drop."""
@@ -38,7 +37,6 @@ class Description:
             air["left_out"] += 1
             return False
         self.sent[message.seq] = message
-        self.is_broadcast |= message.to == NONE
         self._confirm_waits(message.sender)
         return True
 

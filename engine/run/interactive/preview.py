@@ -143,7 +143,7 @@ class Trial:
         """Return the publication's frames if a node has broadcast it."""
         described = self._recorder.follow(self.publication.number)
         self._recorder.read(self._records)
-        return described.air if described.is_broadcast else None
+        return described.air if self.publication.is_broadcast else None
 
     def intervals(self) -> Intervals | None:
         """Return the publication's copies on the ring, if the protocol declares intervals."""

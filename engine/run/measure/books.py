@@ -71,6 +71,7 @@ class Books:
     `publications` are the run's publications, including what happened to them in that continuation.
     `measured` are the publications that were made after the warm-up.
     `untraced` says why their hops and transmissions are unknown, and is empty if they are known.
+    `causes` are those of the misses of `measured`, if they are known: see `causes_of`.
     """
 
     def __init__(self, run: RunState, most_events: int | None = None) -> None:
@@ -83,8 +84,6 @@ class Books:
             if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         continued, self._stopped, self._held = _continued(run, most_events)
-        # Only the copy has the evidence of what happened after the end.
-        self.continued = continued if run.records_causes and continued is not run else None
         # Count the requests that failed nodes have ignored since the warm-up.
         ignored_earlier = (run.warmup_reading or {}).get("ignored_requests", 0)
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
@@ -112,6 +111,14 @@ class Books:
             if table not in earlier_overflows
         ]
         self.untraced = why_untraced(run.protocol, self.publications)
+        self.causes: dict[tuple[int, int], str] | None = None
+        # Only the copy has the evidence of what happened after the end, and it is too large to keep.
+        if run.records_causes and most_events != 0:
+            misses = (
+                (p.number, [v for v in p.missing() if self.state(p, v) is DeliveryState.MISSED])
+                for p in self.measured
+            )
+            self.causes = continued.recorded_causes(misses)
 
     def counts(self, publications: Sequence[Publication] | None = None) -> ReportedCounts:
         """Count the publication-subscriber pairs by delivery state, for these publications or by default for `measured`.

@@ -13,7 +13,7 @@ from engine.layers.records import end_of_records
 from engine.networks.steiner import MOST_NODES, MOST_SUBSCRIBERS, Optimum
 from engine.run.measure.books import Books, books_of
 from engine.run.measure.causes.kinds import CAUSES
-from engine.run.measure.causes.misses import Misses, causes_now, causes_of, count_causes
+from engine.run.measure.causes.misses import Misses, causes_of, count_causes
 from engine.run.measure.comparability import (
     BOARD,
     CHEAP_SENDING,
@@ -94,12 +94,9 @@ class Results:
         """The causes of the misses of `published`, or None for a testbed of real processes."""
         if self.run.simulation.is_real:
             return None
-        if self._given_books is not None and self.run.records_causes:
-            return causes_now(self.books.continued or self.run, self.published)
-        if self._published is None:
-            return causes_of(self.run)
+        found = causes_of(self.run) if self.books.causes is None else self.books.causes
         numbers = {p.number for p in self.published}
-        return {pair: cause for pair, cause in causes_of(self.run).items() if pair[0] in numbers}
+        return {pair: cause for pair, cause in found.items() if pair[0] in numbers}
 
     @cached_property
     def optima(self) -> list[Optimum | None]:

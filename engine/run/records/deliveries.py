@@ -1,17 +1,23 @@
 """Records from the trace which nodes should receive each publication, which did, how often, and over how many hops."""
 
 from bisect import bisect_left
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import groupby, islice, takewhile
 from math import inf
 from operator import attrgetter
-from typing import Any
+from typing import Any, Literal
 
 from engine.core.contents import hops_in, publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, RECV, RECV_ALL, ROUTE, SEND, UNTRACED, Record
+from engine.networks.steiner import LINK_BYTES
 
 KEPT_SENDS = 10_000  # the most sends that are listed for one publication; further sends are only counted
+
+KeptLinks = Literal["none", "latest", "all"]
+LATEST_GRAPHS, MOST_LIVE_NODES, MOST_LIVE_LINKS = 32, 2_000, 10_000
+"""The limits of "latest". On such a network, an approximate optimum takes about 0.1 s."""
 
 
 @dataclass
@@ -42,6 +48,11 @@ class Publication:
     def id(self) -> str:
         """`p1`, `p2`, … in order of publishing."""
         return f"p{self.number}"
+
+    @property
+    def is_broadcast(self) -> bool:
+        """Whether one of its `sends` is a broadcast. It may then need fewer transmissions than its optimum."""
+        return any(to == NONE for _, _, to, _ in self.sends)
 
     def missing(self) -> set[int]:
         """Return the expected subscribers that have not received the publication yet."""
@@ -119,8 +130,8 @@ class DeliveryLog:
         self._all_carry, self.only_for = all_carry, only_for or {}
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
-        self.keeps_links = False
-        """Whether each publication gets the links that worked when it was made, as `engine.networks.steiner.packed`."""
+        self.keeps_links: KeptLinks = "none"
+        """Which publications keep the links that worked when they were made, as `engine.networks.steiner.packed`."""
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
         # By sequence number and publication: the hops of the further publications in a frame.
         self._batched: dict[int, dict[int, int]] = {}
@@ -142,6 +153,19 @@ class DeliveryLog:
         entry = Publication(number, t, node, channel, data, expected, out_of_reach, hops={node: 0}, last=t)
         self.all.append(entry)
         return entry
+
+    def add_links(self, nodes: int, working: Callable[[], bytes]) -> None:
+        """Give the newest publication the links that `working` returns, as far as `keeps_links` allows."""
+        if self.keeps_links == "all":
+            self.all[-1].links = working()
+        elif self.keeps_links == "latest" and nodes <= MOST_LIVE_NODES:
+            self.all[-1].links = links = working()
+            kept = LATEST_GRAPHS if len(links) <= MOST_LIVE_LINKS * LINK_BYTES else 0
+            if not kept or (len(self.all) > 1 and self.all[-2].links != links):
+                with_links = takewhile(lambda p: p.links is not None, reversed(self.all))
+                for _, same in islice(groupby(with_links, attrgetter("links")), kept, None):
+                    for p in same:
+                        p.links = None
 
     def get(self, number: int) -> Publication | None:
         """Return the publication with this number, or None if there is none, as for the number in a corrupt message."""

@@ -281,8 +281,7 @@ class Simulation(Environment):
             self.witness.publishing(entry.number)
         if entry.out_of_reach:
             entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
-        if self.deliveries.keeps_links:
-            entry.links = self._links_in_range()
+        self.deliveries.add_links(len(self.network.ids), self._links_in_range)
 
     def subscribe(self, v: int, topic: int, on: bool) -> None:
         if self.witness is not None:

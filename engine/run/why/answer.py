@@ -98,9 +98,9 @@ def why(
     """Explain, by replaying the run, why each subscriber that lacks a publication at time `now` has not received it.
 
     `start` returns a copy of the run at or before a time. `waiting` has the publication's pending deliveries at `now`,
-    and `stopped_at` the causes of its misses; a replay finds whichever is None. `files` has the source files whose lines
-    may be named; None means all files of the protocol. With a `subscriber` that lacks the publication, further replays
-    search for the corrections that deliver it. Raises ScenarioError if the replay is too long.
+    or is None for a replay to find them. `stopped_at` has the recorded causes of its misses. `files` has the source files
+    whose lines may be named; None means all files of the protocol. With a `subscriber` that lacks the publication,
+    further replays search for the corrections that deliver it. Raises ScenarioError if the replay is too long.
     """
     before = nextafter(publication.t, 0.0)  # a snapshot at time t may already include the first sends
     run = start(before)
@@ -140,7 +140,7 @@ def why(
         in_sentences(run.network.names),
         watch.looks,
         links,
-        _causes(run, publication.number, missed - waiting.keys()) if stopped_at is None else stopped_at,
+        stopped_at or {},
         left=departures,
         waiting=waiting,
         is_cut_short=run.events >= events_at_start + MOST_EVENTS
@@ -211,15 +211,6 @@ def causes_by_subscriber(run: Run, number: int) -> dict[int, str] | None:
     return None if found is None else {v: cause for (_, v), cause in found.items()}
 
 
-def _causes(replay: Run, number: int, missed: set[int]) -> dict[int, str]:
-    """Return the causes for these subscribers, from a new run that records them and gets as far as `replay`."""
-    if not missed:
-        return {}
-    run = Run(replay.scenario, trace="none", drawn=False, judged=False, causes=True)
-    _advance(run, replay.now)
-    return {v: cause for v, cause in (causes_by_subscriber(run, number) or {}).items() if v in missed}
-
-
 def _working_links(simulation: Simulation) -> Links:
     """Return the links that work now."""
     sim = simulation.readable()
@@ -231,7 +222,7 @@ def _working_links(simulation: Simulation) -> Links:
 def _may_withhold(recorder: Recorder, p: Publication) -> bool:
     """Whether a node of a flood still holds the publication, and may decide at a timer to stay silent."""
     run = recorder.run
-    if not recorder.described[p.number].is_broadcast or run.protocol.nodes.declares_state:
+    if not run.publications[p.number - 1].is_broadcast or run.protocol.nodes.declares_state:
         return False
     return is_travelling(run, p) and (p.number in run.copies or p.number in run.held_by_nodes())
 

@@ -45,10 +45,10 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 
 def left(case: Case, v: int) -> Reason | None:
-    """Say when v failed or unsubscribed, if that is the cause of its miss."""
+    """Say when v failed or unsubscribed, unless its miss has another recorded cause."""
     departures_by_kind = (("off", case.left.off), ("unsubscribed", case.left.unsubscribed))
     departures = [(kind, by_node[v]) for kind, by_node in departures_by_kind if v in by_node]
-    if not departures or case.stopped_at.get(v) != "left":
+    if not departures or case.stopped_at.get(v, "left") != "left":
         return None
     kind, departure = min(departures, key=lambda way: way[1].t)
     action = _went_off(case, departure) if kind == "off" else "unsubscribed"

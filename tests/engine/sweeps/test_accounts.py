@@ -1,5 +1,7 @@
 """Tests the causes of misses, the bytes by layer and the optimum as metrics of sweeps."""
 
+from itertools import count
+
 import pytest
 
 from engine.core.errors import ScenarioError
@@ -10,7 +12,7 @@ from engine.sweeps import load_sweep
 from engine.sweeps.growth import growth
 from engine.sweeps.metrics import FAMILIES
 from engine.sweeps.optimum_time import optima_seconds
-from engine.sweeps.problems import sweep_warnings
+from engine.sweeps.problems import Problems, sweep_warnings
 from spark_batch.executor.play import Player
 from tests.engine.support import publish, subscribe
 
@@ -73,15 +75,20 @@ def test_an_unknown_name_is_refused_with_the_known_names(name, more, expected):
 
 
 @pytest.mark.parametrize(
-    ("metrics", "records"), [(["missed", "bytes_for"], False), (["missed_by.ring"], True)]
+    ("metrics", "records"),
+    [
+        (["missed", "bytes_for"], (False, False)),
+        (["missed_by.ring"], (True, False)),
+        (["optimum"], (False, True)),
+    ],
 )
-def test_a_run_records_evidence_only_for_causes_and_is_simulated_once(metrics, records, monkeypatch):
+def test_a_run_records_only_what_its_metrics_need_and_is_simulated_once(metrics, records, monkeypatch):
     runs, start = [], Run.__init__
     monkeypatch.setattr(Run, "__init__", lambda run, *a, **k: (start(run, *a, **k), runs.append(run))[0])
     sweep = sweep_of(metrics)
     runs.clear()
     assert rows_of(sweep)[0]["error"] is None
-    assert [run.records_causes for run in runs] == [records]
+    assert [(run.records_causes, bool(run.publications[0].links)) for run in runs] == [records]
 
 
 @pytest.mark.parametrize("method", ["interpreted", pytest.param("routes", marks=pytest.mark.slow)])
@@ -105,6 +112,19 @@ def test_the_forecast_counts_an_optimum_again_only_after_a_change():
 
 
 def test_results_with_an_approximate_optimum_say_at_most():
+    def said(*counts):
+        chunks = (Problems.of_rows({"run": [k], "approximate_optima": [x]}) for k, x in enumerate(counts))
+        return sweep_warnings(sweep, sum(chunks, Problems()).as_summary(sweep, len(counts)))
+
     sweep = sweep_of(["optimum"])
-    assert sweep_warnings(sweep, {}) == []
-    assert "at most" in sweep_warnings(sweep, {}, is_approximate=True)[0]
+    assert said(0, None) == []
+    assert "at most" in said(0, 1, 0)[0]
+
+
+@pytest.mark.parametrize("method", ["interpreted", pytest.param("routes", marks=pytest.mark.slow)])
+def test_the_timeout_covers_the_optima(method):
+    def error(metric):
+        sweep = sweep_of([metric], method=method, timeout_s=60)
+        return Player(sweep, clock=count(step=40).__next__).row(0)["error"]
+
+    assert (error("missed"), error("optimum")) == (None, "timeout_s: not done within 60 s")

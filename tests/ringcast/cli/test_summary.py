@@ -1,5 +1,6 @@
 """Tests the wording of a run's summary for each kind of outcome, against the metrics of the same run."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -7,11 +8,13 @@ import pytest
 from backend import examples
 from engine.core.declare import Layer
 from engine.run import batch
+from engine.run.measure.causes.misses import causes_of
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
 from engine.run.report import run_report
+from engine.run.run import Run
+from ringcast.cli import main
 from ringcast.cli.summary import results
-from ringcast.headless.replay import misses_of
 from tests.engine.support import document_of, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 3}
@@ -29,7 +32,7 @@ def summary(run, report=None, protocol=None):
     """Return the lines of the summary by their label."""
     lines = {}
     for row in results(
-        report or run_report(run), protocol or run.protocol, misses_of(run), costs_of(Results(run))
+        report or run_report(run), protocol or run.protocol, causes_of(run), costs_of(Results(run))
     ):
         lines.setdefault(row.label or list(lines)[-1], []).append(row.text)
     return lines
@@ -156,6 +159,14 @@ def test_the_cost_leaves_out_the_warm_up_and_compared_runs_are_not_simulated():
         f"{report['messages']['HELLO']} transmissions, {sent} bytes (0 for publications)",
         f"most expensive layer: Neighbours (HELLO), {sent} bytes (100 %)",
     ]
+
+
+def test_the_command_finds_the_causes_in_one_simulation(tmp_path, monkeypatch, capsys):
+    events = [subscribe("2"), {"t": 6, "do": "set-loss", "loss": 1}, publish("0", 6.001)]
+    (file := tmp_path / "lossy.json").write_text(json.dumps(document_of("flooding", LINE, events, 7)))
+    monkeypatch.delattr(Run, "rerun")
+    assert main(["run", str(file), "--summary"]) == 0
+    assert "(loss)" in capsys.readouterr().out
 
 
 def test_the_largest_cause_of_the_misses_is_named():

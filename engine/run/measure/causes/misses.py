@@ -2,37 +2,30 @@
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from weakref import WeakKeyDictionary
 
-from engine.run.measure.books import Books, books_of
+from engine.run.measure.books import books_of
 from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.causes.rule import Rule
-from engine.run.measure.delivery_states import DeliveryState, awaited, missed
+from engine.run.measure.delivery_states import awaited, missed
+from engine.run.measure.replay import replayed
 from engine.run.records.deliveries import Publication, made_between
 from engine.run.state import RunState
 
 type Misses = dict[tuple[int, int], str]
 """The cause of each miss by publication number and subscriber, in this order."""
 
-_final: WeakKeyDictionary[Books, Misses] = WeakKeyDictionary()
-
 
 def causes_of(run: RunState) -> Misses:
     """Return the causes of the misses after the warm-up, by `books_of`. A run without evidence is simulated again.
 
-    Raises ValueError for a testbed of real processes.
+    Raises ValueError for a testbed of real processes, and ScenarioError if the second simulation differs.
     """
     if run.simulation.is_real:
         raise ValueError("a testbed of real processes records no causes of missed deliveries")
     books = books_of(run)
-    if books not in _final:
-        recorded = run if run.records_causes else run.rerun(run.scenario, causes=True)
-        misses = (
-            (p.number, [s for s in p.missing() if books.state(p, s) is DeliveryState.MISSED])
-            for p in books.measured
-        )
-        _final[books] = _causes(books_of(recorded).continued or recorded, misses)
-    return _final[books]
+    if books.causes is None and books.counts()["missed"]:
+        books.causes = books_of(replayed(run, causes=True)).causes
+    return books.causes or {}
 
 
 def causes_now(run: RunState, publications: Sequence[Publication] | None = None) -> Misses | None:
@@ -44,7 +37,7 @@ def causes_now(run: RunState, publications: Sequence[Publication] | None = None)
         return None
     everything = run.publications  # also brings the given publications up to date
     chosen = made_between(everything, run.scenario.warmup_s) if publications is None else publications
-    return _causes(run, ((p.number, missed(run, p)) for p in chosen))
+    return recorded_causes(run, ((p.number, missed(run, p)) for p in chosen))
 
 
 def count_causes(misses: Misses) -> dict[str, int]:
@@ -66,7 +59,7 @@ def settle(run: RunState) -> None:
     evidence.tidy()
 
 
-def _causes(run: RunState, misses: Iterable[tuple[int, Iterable[int]]]) -> Misses:
+def recorded_causes(run: RunState, misses: Iterable[tuple[int, Iterable[int]]]) -> Misses:
     """Return the causes for these publication numbers and the subscribers beside each, from the run's evidence."""
     assert run.witness is not None
     run.witness.collect()

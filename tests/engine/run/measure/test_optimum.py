@@ -9,7 +9,8 @@ import pytest
 
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
-from engine.run.measure.optimum import optima_of, optimum_of, used_broadcasts
+from engine.run.measure.optimum import optima_of, optimum_of
+from engine.run.records import deliveries
 from engine.run.run import Run
 from tests.engine.networks.test_steiner import fewest_links
 from tests.engine.support import document_of, play, publish, slow_unless, subscribe
@@ -31,7 +32,7 @@ EVENTS = [
 SIZES = [2, 5, 4, 0]
 
 
-recorded = partial(play, causes=True)
+recorded = partial(play, links="latest")
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -39,13 +40,26 @@ def test_the_optimum_follows_the_faults_also_through_a_snapshot(engine):
     run = recorded(document_of("psvr", RING, EVENTS, 12), 8.5, engine=engine)
     for same in (Run.resume(json.loads(json.dumps(run.snapshot()))), run.copy(), run):
         same.advance(12)
-        assert [optimum_of(same, p).size for p in same.publications] == SIZES
-    assert optimum_of(run, run.publications[0]).links == ((0, 1), (1, 2))
+        assert [optimum_of(p).size for p in same.publications] == SIZES
+    assert optimum_of(run.publications[0]).links == ((0, 1), (1, 2))
+
+
+def test_a_session_keeps_only_its_latest_graphs_and_no_large_one(monkeypatch):
+    def sizes(**options):
+        run = recorded(document_of("psvr", RING, [*EVENTS, publish("a", 11.5)], 12), **options)
+        return [p.links and optimum_of(p).size for p in run.publications]
+
+    monkeypatch.setattr(deliveries, "LATEST_GRAPHS", 2)
+    assert sizes() == [None, None, 4, 0, 0]
+    monkeypatch.setattr(deliveries, "LATEST_GRAPHS", 4)
+    monkeypatch.setattr(deliveries, "MOST_LIVE_LINKS", 5)
+    assert sizes() == [None, 5, 4, 0, 0]
+    assert sizes(links="all") == [*SIZES, 0]
 
 
 def test_a_run_that_has_not_recorded_its_links_is_replayed_only_on_request():
     run = play(document_of("psvr", RING, EVENTS, 12))
-    assert [optimum_of(run, p) for p in run.publications] == [None] * 4
+    assert [optimum_of(p) for p in run.publications] == [None] * 4
     assert [optimum.size for optimum in optima_of(run, run.publications)] == SIZES
 
 
@@ -67,7 +81,7 @@ def test_a_row_says_that_an_approximation_is_an_upper_bound():
 def test_the_link_between_a_client_and_its_router_counts(name):
     document = document_of(name, RING, [subscribe("c1"), publish("c0", 1)], 2, clients={"at": ["a", "c"]})
     run = recorded(document, 2)
-    assert optimum_of(run, run.publications[0]).size == 4
+    assert optimum_of(run.publications[0]).size == 4
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -85,7 +99,7 @@ def test_mobile_nodes_have_the_optimum_of_their_positions(engine):
         at = run.network.positions()
         graph = nx.Graph((v, w) for v in range(9) for w in range(9) if dist(at[v], at[w]) <= 30)
         expected.append(fewest_links(graph, nx.node_connected_component(graph, 0) & {0, 2, 6, 8}))
-    assert [optimum_of(run, p).size for p in run.publications] == expected
+    assert [optimum_of(p).size for p in run.publications] == expected
     assert len(set(expected)) > 1
 
 
@@ -93,4 +107,4 @@ def test_mobile_nodes_have_the_optimum_of_their_positions(engine):
 def test_a_publication_knows_whether_it_was_broadcast(name, broadcasts):
     run = play(document_of(name, RING, [subscribe("c"), publish("a", 9)], 10))
     assert run.publications[0].delivered
-    assert used_broadcasts(run, run.publications[0]) == broadcasts
+    assert run.publications[0].is_broadcast == broadcasts

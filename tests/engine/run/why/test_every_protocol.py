@@ -3,8 +3,9 @@
 import pytest
 
 from engine.registry import PROTOCOLS
+from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.causes.misses import causes_now
-from engine.run.why.answer import why
+from engine.run.why.answer import causes_by_subscriber, why
 from engine.run.why.json_data import as_json_data
 from engine.run.why.replays import Replays, Restored
 from engine.run.why.variables import Source
@@ -25,13 +26,19 @@ def stormy(protocol, n, degree, workload, loss):
 @pytest.mark.parametrize("protocol", [x for x, spec in PROTOCOLS.items() if "publish" in spec.services])
 def test_the_first_and_the_last_miss_get_an_answer(protocol):
     workload = {"publishers": 3, "subscribers": 3, "subscribe_s": 6, "start_s": 10, "end_s": 20}
-    loss = 0.8 if protocol == "mpl" else 0.2  # MPL makes up for ordinary losses
-    run = play(stormy(protocol, 8, 3, workload, loss), 22, causes=True)
-    lacking = [(p, v) for p in run.publications for v in sorted(p.missing())]
-    for p, v in (lacking[0], lacking[-1]):
-        answer = as_json_data(why(again(run), p, run.now, subscriber=v))
+    document = stormy(protocol, 8, 3, workload, 0.8 if protocol == "mpl" else 0.2)
+    if protocol == "mpl":  # it makes up for ordinary losses, and a copy that it keeps is no miss yet
+        document["protocol"] = {"name": "mpl", "params": {"keep_s": 2}}
+    run = play(document, 22, causes=True)
+    misses = list(causes_now(run).items())
+    for (number, v), name in (misses[0], misses[-1]):
+        recorded = causes_by_subscriber(run, number)
+        answer = as_json_data(
+            why(again(run), run.publications[number - 1], run.now, subscriber=v, stopped_at=recorded)
+        )
         cause, stopped_at = answer["cause"], {row["node"]: row.get("stopped_at") for row in answer["rows"]}
-        assert stopped_at[cause["subscriber"]] == causes_now(run, [p]).get((p.number, v))
+        assert stopped_at[cause["subscriber"]] == name
+        assert name in CAUSES
         assert cause["subscriber"] == run.network.ids[v]
         assert cause["confirmed"] == bool(cause["corrections"])
         assert cause["confirmed"] or "because" not in cause["sentence"]

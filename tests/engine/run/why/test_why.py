@@ -8,7 +8,7 @@ import pytest
 from backend import examples
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
-from engine.run.why.answer import Answer, why
+from engine.run.why.answer import Answer, causes_by_subscriber, why
 from engine.run.why.json_data import as_json_data
 from engine.run.why.origin import Start, entries, in_words, origin
 from engine.scenario.scenario import load_scenario
@@ -103,8 +103,10 @@ def on_grid(
         "duration_s": until,
         "events": events,
     }
-    run = play(document | more)
-    answer = why(again(run), run.publications[-1], run.now)
+    run = play(document | more, causes=True)
+    answer = why(
+        again(run), run.publications[-1], run.now, stopped_at=causes_by_subscriber(run, len(run.publications))
+    )
     facts = Facts(answer, again(run))
     facts.check_hops()
     for v, reason in answer.reasons.items():
