@@ -22,6 +22,8 @@ MOST_SUBSCRIBERS, MOST_NODES = 10, 500
 """The limits of the exact algorithm, which takes about 3^k n + 2^k n² + n³ steps for k subscribers and n nodes."""
 LINK_BYTES = 8
 """The size of a link in a `packed` graph."""
+_PRUNING_STEPS = 10_000
+"""Limits the time for shortening an approximation. Removing one node takes a step for each node of the tree."""
 
 type Link = tuple[int, int]
 
@@ -170,5 +172,13 @@ def _approximation(graph: bytes, root: int, others: tuple[int, ...]) -> Iterable
     component, terminals = _component(graph, others[0]), sorted((root, *others))
     if not all(v in component for v in terminals):
         raise ValueError("the terminals are in different partitions")
-    links: Iterable[Link] = nx.approximation.steiner_tree(component, terminals, method="mehlhorn").edges
+    joined = nx.Graph(
+        component.subgraph(nx.approximation.steiner_tree(component, terminals, method="mehlhorn"))
+    )
+    # The tree's nodes have further links among them, which can make some of these nodes unnecessary.
+    for _ in range(_PRUNING_STEPS // len(joined)):
+        if not (spare := joined.nodes - {*terminals, *nx.articulation_points(joined)}):
+            break
+        joined.remove_node(min(spare, key=lambda v: (joined.degree[v], v)))
+    links: Iterable[Link] = nx.bfs_edges(joined, terminals[0], sort_neighbors=sorted)
     return links

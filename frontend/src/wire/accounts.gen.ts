@@ -31,7 +31,7 @@ export const ACCOUNTS = {
     "ring": {
       "title": "Ring",
       "obstacle": "a gap in the ring",
-      "sentence": "The ring positions between them did not fit together."
+      "sentence": "The ring positions along the route did not fit together."
     },
     "routes": {
       "title": "Routes",

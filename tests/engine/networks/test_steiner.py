@@ -60,6 +60,14 @@ def test_eleven_subscribers_get_an_upper_bound():
     assert_joins(optimum, graph, terminals)
 
 
+def test_the_approximation_has_no_unnecessary_node():
+    """NetworkX alone takes 20 links."""
+    graph, terminals = nx.convert_node_labels_to_integers(nx.grid_2d_graph(5, 5)), [7, *range(2, 25, 2)]
+    optimum = steiner_tree(graph.edges, terminals)
+    assert optimum.size == fewest_links(graph, terminals)
+    assert_joins(optimum, graph, terminals)
+
+
 def test_on_a_large_network_only_a_shortest_path_is_exact_and_both_need_networkx(monkeypatch):
     ring = packed(nx.cycle_graph(MOST_NODES + 1).edges)
     path, tree = steiner_tree(ring, [0, MOST_NODES - 6]), steiner_tree(ring, [0, 10, 20])

@@ -21,7 +21,7 @@ CAUSES = {
         "Neighbours", "a link that was not accepted", "A node did not accept a working link."
     ),
     "tree": Cause("Tree", "a gap in the tree", "The tree did not join publisher and subscriber."),
-    "ring": Cause("Ring", "a gap in the ring", "The ring positions between them did not fit together."),
+    "ring": Cause("Ring", "a gap in the ring", "The ring positions along the route did not fit together."),
     "routes": Cause("Routes", "a missing or outdated route", "A routing entry was missing or outdated."),
     "new-subscription": Cause(
         "New subscription", "a subscription that was still spreading", "The subscription was still spreading."
