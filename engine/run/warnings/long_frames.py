@@ -18,7 +18,7 @@ def long_frame_warnings(simulation: Simulation) -> list[RunWarning]:
         if size:
             found += WarningKind.LONG_FRAMES.of(
                 f"The radio dropped {message.name} frames of up to {size:,} bytes, because a frame may have at most "
-                f"{LONGEST_BYTES}. They count as messages and transmissions, but took no air time. "
+                f"{LONGEST_BYTES}. They count as messages, but not as transmissions. "
                 f"Shorten the message, or lower the radio's {titled('payload_bytes')} or {titled('field_bytes')}",
                 case=message.name,
             )
