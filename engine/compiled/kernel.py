@@ -26,7 +26,7 @@ from engine.core.steps import AHEAD, APPLIED, LOOK
 from engine.core.survey import ROWS as SURVEY_ROWS
 from engine.core.trace import COMMAND, DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 from engine.core.underlay import access_works
-from engine.core.witness import LOST_ON_THE_WAY
+from engine.core.witness import LOST_ON_THE_WAY, noted_sends
 
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
@@ -132,6 +132,7 @@ not_inlined = compilable(forceinline=False)
 """For long functions that are seldom called: inlined, they would only make the code larger."""
 
 inlined(access_works)
+inlined(noted_sends)
 not_inlined(count_access)
 
 
@@ -298,7 +299,7 @@ def note_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
     """Note that node w receives a frame, or drops it if `reason` is not NONE. For `frame`, see `trace_outcome`."""
     seq, _, kind, publication = frame
     role = net.scopes[kind][SCOPE_ROLE]
-    if publication > 0 and net.publication_counts[publication][MESSAGES] < KEPT_SENDS:
+    if publication > 0 and net.publication_counts[publication][MESSAGES] < noted_sends(len(net.offset) - 1):
         note(net, publication, (np.int64(OUTCOME), seq, w, reason, seq, seq))
     if role == SUBSCRIBES and reason in LOST_ON_THE_WAY:
         net.clock[LOST_SUBSCRIPTION_S] = net.clock[NOW]
@@ -611,8 +612,8 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int, subscriber: int
             row[4 + a] = net.frame[f][F_FIELDS + a]
         net.sends_t[k[SENDS]] = net.clock[NOW]
         k[SENDS] += 1
-        if k[NOTING] == 1:
-            note_frame(net, f, row[2])
+    if k[NOTING] == 1 and net.publication_counts[publication][MESSAGES] <= noted_sends(len(net.offset) - 1):
+        note_frame(net, f, receiver(net, v, j))
 
 
 @not_inlined

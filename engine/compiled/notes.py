@@ -4,7 +4,8 @@ The kernel writes a row of `net.notes` for each frame, further target and outcom
 the rows of the publications that it asks for, because decoding takes longer than simulating.
 """
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable
+from itertools import pairwise
 from typing import Any
 
 import numpy as np
@@ -46,9 +47,8 @@ class Notes:
         k = net.k
         room = 16 * int(k[kernel.NEED_FRAMES]) + int(k[kernel.NEED_LIST])
         net = arrays.doubled(net._replace(scopes=self._scopes), ("notes",), int(k[kernel.NOTED]) + 2 * room)
-        k[kernel.NOTING], k[kernel.NOTE_LIMIT] = 1, len(net.notes) - room
-        net.clock[kernel.NEXT_MOMENT_S] = self._next_moment_s
-        self._limit = len(net.notes) - room
+        k[kernel.NOTE_LIMIT] = self._limit = len(net.notes) - room
+        k[kernel.NOTING], net.clock[kernel.NEXT_MOMENT_S] = 1, self._next_moment_s
         return net
 
     def survey_at_pause(self, is_truth_valid: bool) -> int:
@@ -62,12 +62,24 @@ class Notes:
         net.clock[kernel.NEXT_MOMENT_S] = self._next_moment_s = self._on_moment(k.item(kernel.MOMENT_OF))
 
     @staticmethod
-    def take(net: Any, numbers: Collection[int]) -> Iterator[Note]:
-        """Return the notes about these publications in order, and discard all notes."""
+    def take(net: Any, numbers: Collection[int]) -> tuple[Iterable[Note], Iterable[tuple[int, list[Any]]]]:
+        """Return the notes about these publications, and discard all notes.
+
+        The frames and their targets are in order. Apart from them, each sequence number comes with its outcomes.
+        """
         rows, net.k[kernel.NOTED] = net.notes[: net.k[kernel.NOTED]], 0
         if not (numbers and len(rows)):
-            return iter(())
-        rows = rows[np.isin(rows[:, 0], list(numbers), kind="table")]
-        columns = rows.T.tolist()
-        columns[kernel.N_TIME] = rows[:, kernel.N_TIME].view(np.float64).tolist()
-        return zip(*columns, strict=True)
+            return (), ()
+        is_wanted, is_outcome = np.isin(rows[:, 0], list(numbers), kind="table"), rows[:, 1] == kernel.OUTCOME
+        frames, ends = rows[is_wanted & ~is_outcome], rows[is_wanted & is_outcome]
+        ends = ends[ends[:, 2].argsort(kind="stable")]
+        seqs, starts = np.unique(ends[:, 2], return_index=True)
+        outcomes = list(_decoded(ends, range(kernel.N_TIME, kernel.N_TIME + 3)))
+        by_frame = [outcomes[a:b] for a, b in pairwise([*starts.tolist(), len(outcomes)])]
+        return _decoded(frames, range(kernel.NOTE)), zip(seqs.tolist(), by_frame, strict=True)
+
+
+def _decoded(rows: Any, columns: range) -> Iterable[Any]:
+    """Return these columns of each note as a tuple of Python numbers."""
+    typed = (rows[:, k].view(np.float64 if k == kernel.N_TIME else np.int64) for k in columns)
+    return zip(*(column.tolist() for column in typed), strict=True)

@@ -37,22 +37,26 @@ _AXES: dict[tuple[str, str], tuple[str, ...]] = {
 def declared_parts(spec: ProtocolSpec) -> dict[str, str]:
     """Return `layer.field` for each part of an overlay that explains misses, if its field has the usual axes.
 
-    A parent that is stored as a node instead of a slot is called `parent_node`. The neighbours and the tree of a protocol
-    that sends to distant nodes say nothing about its routes, and are left out.
+    The neighbours and the tree of a protocol that sends to distant nodes say nothing about its routes, and are left out.
+    So is a parent that is stored as a node instead of a slot.
     """
     known = {f"{layer.key}.{f.name}": f for layer in spec.layers for f in fields(layer.state)}
     found = {}
     for (overlay, part), axes in _AXES.items():
         field = known.get(path := spec.overlays.get(overlay, {}).get(part, ""))
-        if field and field.axes == axes and not field.kind.needs and field.kind.name != "seconds":
-            found["parent_node" if part == "parent" and field.kind.name == "node" else part] = path
+        if (
+            field
+            and field.axes == axes
+            and not field.kind.needs
+            and field.kind.name not in ("seconds", "node")
+        ):
+            found[part] = path
     return {} if spec.has_far_messages else found
 
 
 def steps(parts: Collection[str]) -> list[tuple[Callable[..., None], tuple[str, ...]]]:
     """Return the functions that survey these parts in order, each with the parts that follow its first three arguments."""
-    has_tree = "parent" in parts or "parent_node" in parts
-    chosen = STEPS if has_tree else STEPS[:1]
+    chosen = STEPS if "parent" in parts else STEPS[:1]
     return [(step, names) for step, names in chosen if all(name in parts for name in names)]
 
 
@@ -93,14 +97,6 @@ def find_parents_by_slot(offset: Any, link: Any, found: Any, parent: Any) -> Non
         set_parent(
             link, found, v, offset[v] + parent[v] if 0 <= parent[v] < offset[v + 1] - offset[v] else NONE
         )
-
-
-def find_parents_by_node(offset: Any, link: Any, found: Any, parent: Any) -> None:
-    for v in range(len(offset) - 1):
-        set_parent(link, found, v, NONE)
-        for e in range(offset[v], offset[v + 1]):
-            if link[e][_NODE] == parent[v]:
-                set_parent(link, found, v, e)
 
 
 def check_neighbours(offset: Any, link: Any, found: Any, up: Any) -> None:
@@ -157,7 +153,6 @@ def check_heard(
 STEPS: tuple[tuple[Callable[..., None], tuple[str, ...]], ...] = (
     (find_partitions, ("up",)),
     (find_parents_by_slot, ("parent",)),
-    (find_parents_by_node, ("parent_node",)),
     (check_neighbours, ("up",)),
     (check_children, ("child",)),
     (check_ring, ("length", "size", "positions")),

@@ -22,11 +22,14 @@ class Witness(Protocol):
         """Node w does not receive frame `seq`."""
 
 
+def noted_sends(nodes: int) -> int:
+    """Return how many frames of one publication are noted: enough for a flood, but few for a copy that circles."""
+    return max(10_000, 4 * nodes)
+
+
 def scope_fields(message: Message) -> tuple[str, ...]:
     """Return the one or two fields that say most precisely whom a copy of a publication is for, or none."""
     declared = message.type.__annotations__
     if named := next((name for name in (message.only_for, message.targets) if name in declared), ""):
         return (named,)
-    if message.has_interval:
-        return message.interval[1:]
-    return ("to",) if message.is_far else ()
+    return message.interval[1:] if message.has_interval else ()

@@ -8,6 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass, field
+from functools import cache
 from operator import attrgetter, itemgetter
 from typing import Any, NamedTuple
 
@@ -21,7 +22,8 @@ Outcome = tuple[float, int, int]
 Frame = tuple[int, float, int, int, int, Sequence[int], list[Outcome]]
 """Sequence number, time, sender, receiver or NONE for a broadcast, kind, the values of `scope_fields`, and outcomes.
 
-A message for which its sender has no route has the sequence number NONE, no values, and one outcome.
+A message for which its sender has no route has the sequence number NONE, no values, and one outcome. Targets are noted
+without their routers.
 """
 
 
@@ -93,13 +95,13 @@ class Evidence:
 
     def tidy(self) -> None:
         """Discard the frames, moments and states of nodes that no trail needs."""
-        kept = set(range(len(self.moments))[-1:])
-        times = [moment.t for moment in self.moments]
-        self.outcomes = {}
+        needed_s, self.outcomes = {NEVER} if self.moments else set(), {}
         for trail in self.trails.values():
             for seq, t, _, _, _, _, outcomes in trail.frames:
                 self.outcomes[seq] = outcomes, trail.frames
-                kept.update(bisect_right(times, x) - 1 for x in {t, *map(itemgetter(0), outcomes)})
+                needed_s.update((t,), map(itemgetter(0), outcomes))
+        times = [moment.t for moment in self.moments]
+        kept = {bisect_right(times, t) - 1 for t in needed_s}
         self.moments = [self.moments[k] for k in sorted(kept)]
         for v, states in self.presence.items():
             if len(states) > 1:
@@ -154,18 +156,19 @@ class Evidence:
         """Return the evidence that `as_plain` has saved."""
         made, parts = cls(), [Part(rows.copy) for rows in saved["parts"]]
 
-        def structure(numbers: dict[str, int]) -> Structure:
+        @cache  # as in the saved run, moments share their structure, and with it what has been searched in it
+        def structure(**numbers: int) -> Structure:
             made.structure = Structure({name: parts[k] for name, k in numbers.items()}, made.structure)
             return made.structure
 
         def moment(t: float, numbers: dict[str, int], wrong: list[int], calm_s: float) -> Moment:
-            return Moment(t, structure(numbers), frozenset(wrong), calm_s)
+            return Moment(t, structure(**numbers), frozenset(wrong), calm_s)
 
         trails = [(number, moment(*first), *rest) for number, first, *rest in saved["trails"]]
         made.settled = {number: dict(zip(*lists, strict=True)) for number, *lists in saved["settled"]}
         made.moments = [moment(*x) for x in saved["moments"]]
         made.presence = {v: [Presence(*x) for x in states] for v, states in saved["presence"]}
-        made.structure = saved["structure"] and structure(saved["structure"])
+        made.structure = saved["structure"] and structure(**saved["structure"])
         made.calm_s, made.faulty_until_s = saved["times"]
         made._take_trails(trails)
         return made

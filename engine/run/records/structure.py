@@ -1,6 +1,6 @@
 """Holds the links of one moment, and how the neighbours, tree and ring that the nodes believed in held together then."""
 
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property
 from itertools import compress
 from typing import Any
@@ -50,15 +50,21 @@ class Links:
                 queue += new
         return self._hops_to[s]
 
-    def border(self, holders: Container[int], s: int) -> set[Hop]:
-        """Return the links that lead towards s from the holders that are nearest to it."""
-        seen, level, working = {s}, {s}, self.working
-        while level:
-            if found := {(w, v) for v in level for w in working[v] if w in holders}:
-                return found
-            level = set().union(*(working[v] for v in level)) - seen
+    def _around(self, nodes: Iterable[int]) -> set[int]:
+        return set().union(*map(self.working.__getitem__, nodes))
+
+    def ways(self, holders: Iterable[int], goals: set[int]) -> list[set[int]]:
+        """Return the nodes on the shortest ways to each goal from its nearest holders, by their distance from these."""
+        seen = set(filter(len(self.working).__gt__, holders))  # without the nodes that were added later
+        levels, unseen = [seen.copy()], goals - seen
+        while unseen and (level := self._around(levels[-1]) - seen):
+            levels.append(level)
             seen |= level
-        return set()
+            unseen -= level
+        further = set[int]()
+        for k in reversed(range(len(levels))):
+            levels[k] = further = (levels[k] & goals) | (levels[k] & self._around(further))
+        return levels
 
 
 class Structure:
@@ -106,7 +112,7 @@ class Structure:
     def is_refused(self, a: int, b: int) -> bool:
         """Return whether working links join two nodes, but the links that the nodes accept do not."""
         partition = self.parts["survey"].rows[PARTITION]
-        return partition[a] != partition[b] and a in self.links.hops_to(b)
+        return partition[a] != partition[b] and b in self.links.hops_to(a)
 
     def broken_layer(self, a: int, b: int) -> str:
         """Return the cause for the lowest layer that does not hold together along the tree from a to b, or ""."""

@@ -45,27 +45,25 @@ class CompiledWitness(Witness):
         self.simulation.update_log(evidence.trails)
         super().collect()
         self._note_losses()
-        trails, outcomes, sizes = evidence.trails, evidence.outcomes, self._scope_sizes
-        scope: list[int] = []
-        for number, code, seq, t, v, other, a, b in Notes.take(net, trails):
-            if code == kernel.OUTCOME:
-                if seq in outcomes:
-                    outcomes[seq][0].append((t, v, other))
-            elif code == kernel.TARGET:
-                scope.append(a)
+        trails, outcomes, lists = evidence.trails, evidence.outcomes, self.simulation.sim.stack.lists
+        sizes = {kind: sum(name != lists[kind] for name in names) for kind, names in self._scopes.items()}
+        # The notes are collected before a node is added, so the number of nodes is that at the time of their frames.
+        divisors = dict.fromkeys(self._with_routers, self.simulation.sim.n)
+        scope, divisor = list[int](), 1
+        frames, ends = Notes.take(net, trails)
+        for number, code, seq, t, v, other, a, b in frames:
+            if code == kernel.TARGET:
+                scope.append(a // divisor)
             elif seq == NONE:
                 trails[number].frames.append((seq, t, v, other, code, [], [(t, other, DEAD_LINK)]))
             else:
-                frame: Frame = seq, t, v, other, code, (scope := [a, b][: sizes[code]]), []
+                scope = [a // (divisor := divisors.get(code, 1)), b][: sizes[code]]
+                frame: Frame = seq, t, v, other, code, scope, []
                 trails[number].frames.append(frame)
                 outcomes[seq] = frame[6], trails[number].frames
-
-    @property
-    def _scope_sizes(self) -> list[int]:
-        """By kind of message, how many of the two values in a frame's note are in use."""
-        places = self.simulation.sim.net.scopes[:, kernel.SCOPE_FIELDS : kernel.SCOPE_LIST]
-        sizes: list[int] = (places != NONE).sum(axis=1).tolist()
-        return sizes
+        for seq, found in ends:
+            if seq in outcomes:
+                outcomes[seq][0].extend(found)
 
     def _note_losses(self) -> None:
         if (t := self.simulation.sim.net.clock.item(kernel.LOST_SUBSCRIPTION_S)) >= 0:

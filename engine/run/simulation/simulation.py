@@ -53,6 +53,7 @@ class CommandWitness(Protocol):
     def publishing(self, number: int) -> None: ...
     def subscribing(self, v: int, topic: int, on: bool) -> None: ...
     def switching(self, v: int) -> AbstractContextManager[None]: ...
+    def moving(self) -> AbstractContextManager[None]: ...
     def listening(self, change: Callable[[Simulator], object], sim: Simulator) -> None: ...
 
 
@@ -295,6 +296,10 @@ class Simulation(Environment):
     def restore_node(self, v: int) -> None:
         with self.witness.switching(v) if self.witness else nullcontext():
             super().restore_node(v)
+
+    def move(self) -> bool:
+        with self.witness.moving() if self.witness else nullcontext():
+            return super().move()
 
     def _part_in_range(self) -> list[int]:
         """Return `part` as if every client were in its router's range, because its deliveries remain expected."""

@@ -17,9 +17,8 @@ from engine.core import survey
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DEAD_LINK
-from engine.core.witness import LOST_ON_THE_WAY, scope_fields
+from engine.core.witness import LOST_ON_THE_WAY, noted_sends, scope_fields
 from engine.interpreted.simulator import Simulator
-from engine.run.records.deliveries import KEPT_SENDS
 from engine.run.records.evidence import NEVER, Evidence, Frame, Moment, Outcome, Presence, Trail
 from engine.run.records.structure import RING, Part, Structure
 from engine.run.simulation.copies import ANYBODY, find_copies
@@ -35,7 +34,7 @@ class Witness:
     def __init__(self, simulation: Simulation, evidence: Evidence) -> None:
         spec, time_scale = simulation.spec, simulation.radio.time_scale
         self.simulation, self.evidence, self.paths = simulation, evidence, survey.declared_parts(spec)
-        self.has_tree = not self.paths.keys().isdisjoint(("parent", "parent_node"))
+        self.has_tree = "parent" in self.paths
         self.has_ring = self.paths.keys() >= {*RING}
         self.is_judged = spec.layers[-1].judge is not None
         # Without a tree or a judge, the links at the publication are all that the causes depend on.
@@ -47,6 +46,7 @@ class Witness:
         )
         self.kinds = simulation.deliveries.kinds  # of the messages that carry publications
         self._scopes = {k: scope_fields(spec.messages[k]) for k in self.kinds}
+        self._with_routers = {k for k in self.kinds if spec.messages[k].with_routers}
         self._surveyed = b"", b""  # the links and the fields of the latest survey, to notice changes
         self._links: tuple[list[int], list[tuple[int, int, int, int]]] = [], []
         self._looked_s = -inf
@@ -69,29 +69,34 @@ class Witness:
 
     # --- frames
 
+    def _has_room(self, frames: list[Frame]) -> bool:
+        return len(frames) < noted_sends(self.simulation.sim.n)
+
     def sent(self, seq: int, v: int, to: int, kind: int, m: Any) -> None:
         if (names := self._scopes.get(kind)) is None:
             return
         evidence, now = self.evidence, self.simulation.sim.now
-        scope = [getattr(m, name) for name in names if seq != NONE]
+        values = [getattr(m, name) for name in names if seq != NONE]
+        scope = values[0] if values and isinstance(values[0], tuple) else values
+        if kind in self._with_routers:
+            scope = [target // self.simulation.sim.n for target in scope]
         outcomes: list[Outcome] = [(now, to, DEAD_LINK)] if seq == NONE else []
-        is_list = scope and isinstance(scope[0], tuple)
-        frame: Frame = seq, now, v, to, kind, scope[0] if is_list else scope, outcomes
+        frame: Frame = seq, now, v, to, kind, scope, outcomes
         for number in publications_in(m):
-            if (trail := evidence.trails.get(number)) and len(trail.frames) < KEPT_SENDS:
+            if (trail := evidence.trails.get(number)) and self._has_room(trail.frames):
                 trail.frames.append(frame)
                 evidence.outcomes[seq] = outcomes, trail.frames
 
     def received(self, seq: int, kind: int, receivers: list[tuple[int, int]]) -> None:
         evidence, now = self.evidence, self.simulation.sim.now
-        if (known := evidence.outcomes.get(seq)) and len(known[1]) < KEPT_SENDS:
+        if (known := evidence.outcomes.get(seq)) and self._has_room(known[1]):
             known[0].extend([(now, w, NONE) for w, _ in receivers])
         if receivers and kind in self._scopes and now > self.next_moment_s:
             self.take_moment()
 
     def dropped(self, seq: int, kind: int, w: int, reason: int) -> None:
         if known := self.evidence.outcomes.get(seq):
-            if len(known[1]) < KEPT_SENDS:
+            if self._has_room(known[1]):
                 known[0].append((self.simulation.sim.now, w, reason))
         elif reason in LOST_ON_THE_WAY and self.simulation.spec.messages[kind].shape == "subscription":
             self.lose_subscription(self.simulation.sim.now)
@@ -115,6 +120,17 @@ class Witness:
     def fault(self) -> None:
         """Note that a command has disturbed the network."""
         self.evidence.faulty_until_s = min(self.simulation.sim.now + self._settle_s, NEVER)
+
+    @contextmanager
+    def moving(self) -> Iterator[None]:
+        """Note that nodes move within the block. A link that breaks only until the next moment must count as a change."""
+        evidence, network = self.evidence, self.simulation.network
+        clients = list(network.home), set(network.out_of_range)
+        yield
+        if self.is_judged and any(states[-1].t >= evidence.calm_s for states in evidence.presence.values()):
+            self._look(judge=False)
+            if clients != (list(network.home), network.out_of_range):
+                evidence.calm_s = max(evidence.calm_s, self.simulation.sim.now)
 
     def subscribing(self, v: int, topic: int, on: bool) -> None:
         """Note that node v is about to subscribe or unsubscribe."""

@@ -4,12 +4,15 @@
 2. If the subscriber had left when these copies ended, the cause is `left`.
 3. If one of them was lost and not made up for, the cause follows from the reason.
 4. Otherwise name the lowest layer that does not hold together along the nodes' own tree.
-5. Otherwise the judges tell `new-subscription` and `routes` from `not-forwarded`.
+5. Otherwise the judges tell `new-subscription` and `routes` from the rest.
+6. Otherwise a copy that was lost further away counts, if the publisher has reached the subscriber lately. The remainder is
+   `not-forwarded`.
 
 The rule reads only the evidence and the protocol's declarations, and nothing that happened after the miss was final.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence, Set
+from itertools import islice
 from operator import itemgetter
 
 from engine.core.declare import NONE
@@ -18,6 +21,9 @@ from engine.run.records.deliveries import Publication
 from engine.run.records.evidence import Frame, Moment, Presence, Trail
 from engine.run.records.structure import Structure
 from engine.run.state import RunState
+
+RECENT = 8
+"""So many of a publisher's previous publications show which subscribers it can reach."""
 
 
 class Rule:
@@ -28,7 +34,7 @@ class Rule:
         assert witness is not None
         self.evidence, self.publications = witness.evidence, run.simulation.deliveries.all
         self._gap_s, self._has_tree, self._topics = witness.gap_s, witness.has_tree, run.simulation.topics
-        self._keeps = "store" in spec.overlays
+        self._keeps, self._is_class = "store" in spec.overlays, not spec.nodes.declares_state
         self._selections = {
             kind: selections(spec.messages[kind], has_tree=witness.has_tree, has_ring=witness.has_ring)
             for kind in witness.kinds
@@ -42,11 +48,12 @@ class Rule:
         """Return the cause for each of these subscribers, which have missed a publication that has a trail."""
         trail = self.evidence.trails[p.number]
         found = dict.fromkeys(missed, "")
-        if self._is_uneventful(p, trail):  # then steps 1 to 3 find nothing, and they take most of the time
+        # Steps 1 to 3 take most of the time, and find nothing in an uneventful trail.
+        if not self._keeps and self._is_uneventful(p, trail):
             for s in found:
                 if self.evidence.presence[s][-1].published < p.number:
                     found[s] = self._broken_layer(trail.moment.structure, p.node, s)
-        if undecided := [s for s, cause in found.items() if not cause]:
+        if undecided := {s for s, cause in found.items() if not cause}:
             found.update(self._by_copies(p, trail, undecided))
         return found
 
@@ -58,26 +65,43 @@ class Rule:
                 return False
         return not trail.crashed
 
-    def _by_copies(self, p: Publication, trail: Trail, missed: Iterable[int]) -> Iterator[tuple[int, str]]:
-        """Yield each of these subscribers with its cause, by the whole rule."""
+    def _by_copies(self, p: Publication, trail: Trail, missed: set[int]) -> dict[int, str]:
+        """Return the cause for each of these subscribers, by the whole rule."""
         general, unroutable, groups = self._sorted(p, trail)
-        copies = Copies(p, general)
-        for s in missed:
-            if groups:
-                frames = general.copy()
-                for (select, at), group in groups.items():
-                    frames += select(group, p.node, s, at)
-                copies = Copies(
-                    p, sorted(frames, key=itemgetter(0)) if general or len(groups) > 1 else frames
-                )
-            stop = (
-                copies.end_of_flood(p, s, trail.moment.structure)
-                if copies.is_flood
-                else copies.end_of_route()
+        own: dict[int, set[int]] = {
+            s: set() for s in missed
+        }  # the sequence numbers of each subscriber's frames
+        frames, found = dict[int, Frame](), dict[int, str]()
+        for (select, at), group in groups.items():
+            for frame, served in select(group, p.node, missed, at):
+                frames[seq := frame[0]] = frame
+                for s in served:
+                    own[s].add(seq)
+        sharing: dict[
+            frozenset[int], set[int]
+        ] = {}  # the subscribers behind one obstacle mostly have the same frames
+        for s, numbers in own.items():
+            sharing.setdefault(frozenset(numbers), set()).add(s)
+        for shared, subscribers in sharing.items():
+            chosen = (
+                sorted([*general, *map(frames.__getitem__, shared)], key=itemgetter(0)) if shared else general
             )
-            if unroutable or trail.crashed:
-                stop = _without_frame(stop, s, trail, unroutable, is_flood=copies.is_flood)
-            yield s, self._cause(p, s, trail, copies, stop)
+            copies = Copies(p, chosen, trail.moment.structure)
+            for s, stop in copies.stops(subscribers).items():
+                if unroutable or trail.crashed:
+                    stop = _without_frame(stop, s, trail, unroutable, is_flood=copies.is_flood)
+                found[s] = self._cause(p, s, trail, copies, stop)
+            unexplained = {s for s in subscribers if not found[s]} if copies.drops else None
+            if unexplained and (reachable := self._recently_served(p, unexplained)):
+                behind = copies.behind_losses(may_ignore=self._is_class)
+                found |= {s: behind.get(s, "") for s in reachable}
+        return {s: cause or "not-forwarded" for s, cause in found.items()}
+
+    def _recently_served(self, p: Publication, subscribers: set[int]) -> set[int]:
+        """Return the subscribers that the publisher has reached lately, so that no hop limit or the like is in the way."""
+        earlier = map(self.publications.__getitem__, reversed(range(p.number - 1)))
+        own = islice((q.delivered for q in earlier if q.node == p.node), RECENT)
+        return {s for delivered in own for s in delivered.keys() & subscribers if delivered[s][0] <= p.t}
 
     def _sorted(
         self, p: Publication, trail: Trail
@@ -96,18 +120,20 @@ class Rule:
         return general, unroutable, groups
 
     def _cause(self, p: Publication, s: int, trail: Trail, copies: Copies, stop: Stop) -> str:
-        """Return the cause for subscriber s, whose copies have ended at `stop`."""
+        """Return the cause for subscriber s, whose copies have ended at `stop`; or "" if nothing is wrong there."""
         stop_s, last_node, lost = stop
         if self.evidence.presence[s][-1].published >= p.number and self._has_left(p, s, trail, stop):
             return "left"
         if lost:
             return lost
         # The state may have changed since the publication. What the last node found comes first then.
-        if stop_s > p.t + self._gap_s and (
-            found := self._in_state(p, s, self.evidence.moment_at(stop_s), last_node, (last_node,))
-        ):
-            return found
-        return self._in_state(p, s, trail.moment, p.node, copies.arrived) or "not-forwarded"
+        if stop_s > p.t + self._gap_s:
+            at = self.evidence.moment_at(stop_s)  # which lacks a node that has only just been added
+            if last_node < at.structure.nodes and (found := self._in_state(p, s, at, last_node, {last_node})):
+                return found
+        found = self._in_state(p, s, trail.moment, p.node, copies.arrived.keys())
+        # Where nodes store publications, a broken tree mostly just delays them, so it comes last.
+        return self._broken_layer(trail.moment.structure, p.node, s) if self._keeps and not found else found
 
     def _subscribed_s(self, p: Publication, state: Presence) -> float | None:
         """Return since when a node has wanted the publication, or None if it does not want it or is switched off."""
@@ -122,19 +148,17 @@ class Rule:
         return any(absent) and (absent[-1] or not stop[2])
 
     def _broken_layer(self, at: Structure, start: int, s: int) -> str:
-        if self._keeps:  # a broken tree then only delays a publication
-            return ""
         return at.broken_layer(start, s) if self._has_tree else "neighbours" * at.is_refused(start, s)
 
-    def _in_state(self, p: Publication, s: int, at: Moment, start: int, holders: Iterable[int]) -> str:
+    def _in_state(self, p: Publication, s: int, at: Moment, start: int, holders: Set[int]) -> str:
         """Return the cause that the state at this moment shows between `start` and s, or at the holders; or else ""."""
-        if layer := self._broken_layer(at.structure, start, s):
+        if not self._keeps and (layer := self._broken_layer(at.structure, start, s)):
             return layer
         if not at.wrong:
             return ""
         if self._is_spreading(p, s, at):
             return "new-subscription"
-        return "routes" if s in at.wrong or not at.wrong.isdisjoint(holders) else ""
+        return "routes" if s in at.wrong or not holders.isdisjoint(at.wrong) else ""
 
     def _is_spreading(self, p: Publication, s: int, at: Moment) -> bool:
         """Return whether the subscription was still spreading, with nothing in its way, and had never been served."""

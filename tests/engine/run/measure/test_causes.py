@@ -3,6 +3,7 @@
 import json
 from collections import Counter
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -90,6 +91,7 @@ SINGLE_CAUSES = {
     **{f"{x}-cut": (cut(x), "dead-link") for x in ROUTED},
     **{f"{x}-subscription": (joining(x), "new-subscription") for x in ROUTED},
     **{f"{x}-left": (leaving(x), "left") for x in ("psvr", "flooding")},
+    "rb-loss": (on_grid("rb", [{"do": "set-loss", "loss": 0.1}], 0.01, 30), "loss"),
     "flooding-loss": (lossy("flooding", 0.4), "loss"),
     **{
         name: (on_grid(name.partition("-")[0], faults, 0.01, 12), cause)
@@ -157,6 +159,34 @@ def test_a_cut_in_500_nodes_is_a_failed_link_for_exactly_the_subscribers_behind_
     assert {s for _, s in causes_of(run)} == {v for v in range(7, 500, 41) if not is_behind(v)}
 
 
+def test_a_flood_keeps_its_evidence_beyond_ten_thousand_sends():
+    side = 110  # the flood ends four hops before the far corner
+    lose = {"t": 2.005 + (2 * side - 6) * 0.01, "do": "set-loss", "loss": 1}
+    document = document_of(
+        "flooding", grid(side, side), [subscribe(str(side**2 - 1)), publish("0", 2), lose], 5
+    )
+    assert counted(document, engine="compiled") == {"loss": 1}
+
+
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+def test_an_isolated_new_node_changes_no_cause(engine):
+    # Hash encodes its targets with the number of nodes, which changes while the publications travel to their brokers.
+    joins = {"t": T + 0.01, "do": "add-node", "id": "x", "x": 9, "y": 9}
+    more = {"publishers": (0, 7, 22, 3, 9, 16), "radio": SLOW | {"delay_s": 0.02}, "params": PATIENT}
+    document = on_grid("hash", [{"do": "set-loss", "loss": 0.15}, joins], 0.0, 6, **more)
+    assert counted(document, engine=engine).keys() == {"loss"}
+
+
+def test_each_subscriber_of_a_flood_stops_at_its_own_border():
+    # Node 4 publishes in a line. The way to the left is deaf at node 2, and the way to the right is cut behind node 6.
+    faults = [corrupt((2,), "neighbourhood", "up", 0)[0] | {"t": T + 0.06}]
+    faults += [{"t": T + 0.07, "do": "fail-link", "link": ["6", "7"]}]
+    events = [*(subscribe(str(v)) for v in range(10)), publish("4", T), *faults]
+    run = play(line("flooding", 10, events, T + 1, radio=SLOW), causes=True)
+    expected = dict.fromkeys((0, 1, 2), "neighbours") | dict.fromkeys((7, 8, 9), "dead-link")
+    assert {s: cause for (_, s), cause in causes_of(run).items()} == expected
+
+
 def copy_of(spec, name, **changes):
     """Register a built-in protocol under another name, with these changes to every layer."""
     layers = tuple(replace(x, **{key: f(getattr(x, key)) for key, f in changes.items()}) for x in spec.layers)
@@ -209,6 +239,32 @@ def test_a_class_gets_the_coarse_form():
     assert causes_of(run) == {(1, 3): "not-forwarded", (2, 2): "loss", (2, 3): "loss"}
 
 
+@pytest.mark.parametrize(("example", "subscriber", "hop"), [("dvmrp", 7, "21"), ("geographic", 5, "25")])
+def test_a_lost_copy_counts_although_a_nearer_node_got_another(example, subscriber, hop):
+    # DVMRP's nodes ignore a copy from the wrong side. Geographic sends the copy for node 7 through node 5.
+    register(Path(__file__).parents[4] / "examples" / f"{example}.py")
+    events = [*(subscribe(node) for node in "057"), publish("2", 15), publish("2", 20)]
+    assert not counted(document_of(example, grid(3, 3), events, 21))
+    events += [{"t": 20.005, "do": "drop-message", "message": "DATA", "from": hop[0], "to": hop[1]}]
+    causes = causes_of(play(document_of(example, grid(3, 3), events, 21), causes=True))
+    assert (2, subscriber) in causes
+    assert set(causes.values()) == {"loss"}
+
+
+def test_a_loss_does_not_hide_a_hop_limit():
+    # The flood ends in the third column, even without the losses in the other row.
+    lose = {"t": 1, "do": "loss-burst", "link": ["1", "2"], "loss": 1, "duration_s": 50}
+    events = [subscribe("15"), lose, *(publish("0", t) for t in (2, 12, 22))]
+    document = document_of("managed-flooding", grid(2, 8), events, 35, params={"hop_limit": 1})
+    assert counted(document) == {"not-forwarded": 3}
+
+
+@pytest.mark.parametrize("protocol", ["simple-routing", "phoenix", "mft"])
+def test_a_broken_tree_of_brokers_is_an_obstacle_also_where_they_store_publications(protocol):
+    events = [subscribe("c1"), {"t": T - 0.001, "do": "corrupt", "node": "*", "layer": "*"}, publish("c0", T)]
+    assert counted(line(protocol, 4, events, T + 6, clients={"at": ["0", "3"]}, seed=2)) == {"tree": 1}
+
+
 @pytest.mark.parametrize(
     ("faults", "cause"),
     [
@@ -240,6 +296,24 @@ def test_a_subscription_that_the_radio_has_lost_is_no_longer_spreading():
         )
     assert found["routes"]
     assert not found["new-subscription"]
+
+
+@pytest.mark.parametrize("protocol", ["shen", "single-tree", "psvr"])
+@pytest.mark.parametrize(
+    ("away_m", "published_s", "cause"), [(30, T + 0.6, "routes"), (1, T + 0.15, "new-subscription")]
+)
+def test_a_subscription_is_no_longer_spreading_once_a_movement_has_broken_a_link(
+    protocol, away_m, published_s, cause
+):
+    # From 30 m away, p misses the subscription. It is back, with the same links as before, when it publishes.
+    paths = {"p": [[T, 0, 0], [T + 0.05, -away_m, 0], [T + 0.3, -away_m, 0], [T + 0.35, 0, 0]]}
+    places, events = (
+        {"p": [0, 0], "r": [10, 0], "s": [20, 0]},
+        [subscribe("s", t=T), publish("p", published_s)],
+    )
+    document = walkers(places, paths, protocol, events=events, duration_s=33, radio=SLOW | {"delay_s": 0.1})
+    document["protocol"]["params"] = PATIENT
+    assert counted(document) == {cause: 1}
 
 
 def test_a_slow_copy_stops_at_the_state_that_it_finds():
