@@ -6,7 +6,7 @@ from engine.run.measure.books import books_of
 from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.causes.misses import causes_now
 from engine.run.measure.costs import LAYERS, bytes_by_layer, costs_of, layer_title
-from engine.run.measure.live_metric_types import Accounts, CauseFigures, TypicalMiss
+from engine.run.measure.live_metric_types import Accounts, CauseFigures
 from engine.run.measure.metrics import Results
 from engine.run.state import RunState
 
@@ -14,8 +14,11 @@ type Pairs = list[tuple[int, int]]
 """Pairs of a publication's number and a subscriber, in order of publication."""
 
 
-def compared_accounts(runs: Sequence[RunState]) -> list[Accounts]:
-    """Return the accounts of each run since its warm-up. All have the same rows: those that any of the runs needs."""
+def compared_accounts(runs: Sequence[RunState]) -> list[Accounts | None]:
+    """Return the accounts of each run since its warm-up. All have the same rows: those that any of the runs needs.
+
+    A run that does not record causes, such as a testbed, has None.
+    """
     misses = [_by_cause(run) for run in runs]
     costs = [costs_of(Results(run, books=books_of(run, most_events=0))) for run in runs]
     causes = [name for name in CAUSES if any(name in by_cause for by_cause in misses)]
@@ -30,6 +33,8 @@ def compared_accounts(runs: Sequence[RunState]) -> list[Accounts]:
             "layers": [{"name": name, "title": title, "bytes": sent[name]} for name, title in titles.items()],
             "is_coarse": not any(layer.judge for layer in run.protocol.layers),
         }
+        if run.records_causes
+        else None
         for run, by_cause, sent in zip(runs, misses, map(bytes_by_layer, costs), strict=True)
     ]
 
@@ -42,18 +47,12 @@ def _by_cause(run: RunState) -> dict[str, Pairs]:
 
 
 def _row(run: RunState, name: str, pairs: Pairs) -> CauseFigures:
-    cause = CAUSES[name]
+    """Return a cause's row. Its typical miss is the middle one, because the others lie nearer to the edges of a fault."""
+    if not pairs:
+        return {"name": name, "missed": 0, "typical": None}
+    number, v = pairs[len(pairs) // 2]
     return {
         "name": name,
-        "title": cause.title,
-        "obstacle": cause.obstacle,
-        "sentence": cause.sentence,
         "missed": len(pairs),
-        "typical": _typical(run, pairs) if pairs else None,
+        "typical": {"publication": number, "subscriber": run.network.ids[v]},
     }
-
-
-def _typical(run: RunState, pairs: Pairs) -> TypicalMiss:
-    """Return the middle miss in time, because the first and the last lie at the edges of a fault or of the run."""
-    number, v = pairs[len(pairs) // 2]
-    return {"publication": number, "subscriber": run.network.ids[v]}

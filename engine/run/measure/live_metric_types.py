@@ -88,9 +88,6 @@ class CauseFigures(TypedDict):
     """The missed deliveries that stopped at one kind of obstacle."""
 
     name: Annotated[str, Field(description="as in the metric `missed_by.NAME`")]
-    title: str
-    obstacle: Annotated[str, Field(description='completes "stopped at"')]
-    sentence: str
     missed: int
     typical: Annotated[TypicalMiss | None, Field(description="the middle one in time; null if there is none")]
 
@@ -250,7 +247,7 @@ class Figures(TypedDict):
             ),
         ]
     ]
-    accounts: NotRequired[Annotated[Accounts | None, if_set("only on request")]]
+    accounts: NotRequired[Annotated[Accounts | None, if_set("only on request; a testbed has none")]]
     healings: Annotated[
         list[HealingFigures], Field(description="after power-on and each of the latest faults, in order")
     ]
