@@ -89,7 +89,8 @@ class Case:
 
     def border(self, v: int) -> list[tuple[int, int]]:
         """Return the working links towards v from its nearest holders, where the rule for causes also looks."""
-        return sorted(self.links.border(self.holders, v))
+        nearest, beyond, *_ = *self.links.ways(self.holders - {v}, {v}), set[int]()
+        return sorted((a, b) for a in nearest for b in self.links.working[a] & beyond)
 
 
 def addressee(case: Case, hop: Hop) -> int:
