@@ -7,23 +7,25 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from statistics import fmean
 
+from engine.commands.request import Request
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.core.warning_kinds import RunWarning
+from engine.networks.steiner import MOST_NODES, MOST_SUBSCRIBERS
 from engine.registry import protocol
 from engine.run.measure.optimum import METRICS_OF_OPTIMA
 from engine.run.run import Run
-from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.engine_choice import uses_compiled_code
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import need_judges
-from engine.sweeps.optimum_time import optima_seconds
 
 EVENTS_PER_SLICE = 2_000
 SPEEDUP = {"interpreted": 1.0, "compiled": 15.0, "routes": 4_000.0}
 """About how much faster each method simulates a whole run than the interpreted engine, on any machine."""
 WITH_CAUSES = 1.5
 """About how much longer a run takes if it finds the causes of its misses."""
+STEP_S, NODE_S = 5e-10, 5e-5
+"""The time of a step of the exact optimum, and of a node in the approximation."""
 MIN_RUN_S = 0.0015
 """The fixed cost of every run: checking its document and writing its row."""
 
@@ -74,7 +76,7 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
         while not run.advance(duration_s, EVENTS_PER_SLICE) and clock() < deadline:
             pass
         simulated_at = clock()
-        optima_s = 0.0 if METRICS_OF_OPTIMA.isdisjoint(sweep.metrics) else optima_seconds(*settled(scenario))
+        optima_s = 0.0 if METRICS_OF_OPTIMA.isdisjoint(sweep.metrics) else optima_seconds(run)
     except ScenarioError, ProtocolBug, OutsideSubset:
         return Sample(method, None)
     if run.now <= 0.0:
@@ -83,3 +85,15 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
     if any(name.startswith("missed_by.") for name in sweep.metrics):
         simulation_s *= WITH_CAUSES
     return Sample(method, MIN_RUN_S + set_up_at - started_at + simulation_s + optima_s, warnings)
+
+
+def optima_seconds(run: Run) -> float:
+    """Return the rough time for all optima of a run. Publications share the work unless subscribers or links change."""
+    scenario, demand = run.scenario, run.sizes.demand
+    n, k = demand.nodes, demand.subscriptions // (scenario.workload.channels if scenario.workload else 1)
+    is_exact = k <= MOST_SUBSCRIBERS and n <= MOST_NODES
+    changes = (
+        demand.movers or demand.unsubscriptions or any(not isinstance(x, Request) for x in scenario.events)
+    )
+    count = demand.publications_within(scenario.duration_s) if changes else 1
+    return count * (NODE_S * n + (STEP_S * (3.0**k * n + 2.0**k * n**2 + n**3) if is_exact else 0.0))

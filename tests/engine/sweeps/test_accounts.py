@@ -6,13 +6,12 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
-from engine.run.setup.settled import settled
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.growth import growth
 from engine.sweeps.metrics import FAMILIES
-from engine.sweeps.optimum_time import optima_seconds
 from engine.sweeps.problems import Problems, sweep_warnings
+from engine.sweeps.run_time import optima_seconds
 from spark_batch.executor.play import Player
 from tests.engine.support import publish, subscribe
 
@@ -104,7 +103,7 @@ def test_the_optimum_comes_with_the_count_of_its_approximations(method):
 
 def test_the_forecast_counts_an_optimum_again_only_after_a_change():
     def seconds(*events):
-        return optima_seconds(*settled(load_scenario(BASE | {"events": [subscribe("2"), *events]})))
+        return optima_seconds(Run(load_scenario(BASE | {"events": [subscribe("2"), *events]})))
 
     once, cut = seconds(publish("0", 5)), {"t": 6, "do": "fail-link", "link": ["0", "1"]}
     assert seconds(publish("0", 5), publish("1", 7)) == once > 0
