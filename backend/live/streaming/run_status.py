@@ -2,7 +2,7 @@
 
 from backend.live.wire.status import Flooded, Hunt, Outlook, Recovery
 from engine.run.interactive.hunt import hunt_of
-from engine.run.measure.misses import misses_of, recent_misses, subscription_misses_of
+from engine.run.measure.misses import has_misses, misses_of, recent_misses, subscription_misses_of
 from engine.run.measure.outlook import damage, outlook
 from engine.run.measure.recovery_reading import origin_of, reading_of
 from engine.run.measure.repair_steps import steps_of
@@ -34,6 +34,7 @@ def recovery(run: Run, present: Run | None = None) -> Recovery:
         steps=steps_of(run) if has_steps else None,
         misses=misses_of(run),
         recent_misses=recent_misses(run),
+        has_misses=has_misses(run) or None,
         subscription_misses=subscription_misses_of(run),
     )
 

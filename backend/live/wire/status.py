@@ -47,6 +47,7 @@ class Recovery(Outgoing):
     recent_misses: int = Field(
         description="the missed deliveries of the last minute, which a slow radio stretches"
     )
+    has_misses: bool | None = if_set("only if a delivery has been missed since the warm-up")
     subscription_misses: FaultMisses | None = if_set(
         "the same for the latest episode, if a change of subscriptions has opened it"
     )

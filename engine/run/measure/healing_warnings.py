@@ -25,12 +25,12 @@ def of_healing(run: RunState) -> list[RunWarning]:
     ]
 
 
-def _is_written(fault: Recovery) -> bool:
+def is_written(fault: Recovery) -> bool:
     """Return whether an event of the scenario opened the episode, and not a step of a fault storm, burst or trace."""
     return fault.command is not None and fault.command >= 0
 
 
-def _is_repair(fault: Recovery) -> bool:
+def is_repair(fault: Recovery) -> bool:
     """Return whether all faults of the episode are repairs."""
     return 0 < fault.faults == sum(fault.caused_by.get(do, 0) for do in _REPAIRS)
 
@@ -41,9 +41,9 @@ def _until_last_written(run: RunState) -> list[Recovery]:
     The end of a loss burst is a generated repair. It belongs to the burst, so it is skipped.
     """
     episodes = run.recoveries.of_faults
-    while len(episodes) > 1 and _is_repair(episodes[-1]) and not _is_written(episodes[-1]):
+    while len(episodes) > 1 and is_repair(episodes[-1]) and not is_written(episodes[-1]):
         episodes.pop()
-    return episodes if _is_written(episodes[-1]) and not _is_repair(episodes[-1]) else []
+    return episodes if is_written(episodes[-1]) and not is_repair(episodes[-1]) else []
 
 
 def _overlap(run: RunState, fault: Recovery) -> str:

@@ -7,11 +7,12 @@ The report counts by the same rule, but once the copies have come to rest (`book
 
 from collections.abc import Iterable, Sequence
 from math import inf, nextafter
-from typing import Annotated, TypedDict
+from typing import Annotated, NotRequired, TypedDict
 
 from pydantic import Field, with_config
 
 from engine.run.measure import delivery_states
+from engine.run.measure.healing_warnings import is_repair, is_written
 from engine.run.records.charges import Charged, charges
 from engine.run.records.deliveries import made_between
 from engine.run.records.recoveries import Recovery
@@ -53,6 +54,15 @@ class FaultMisses(TypedDict):
     last_earlier: Annotated[MissedPublication | None, Field(description="the latest miss in `earlier`")]
     later: Annotated[int, Field(description="the misses of later publications, which are not in `total`")]
     last: Annotated[MissedPublication | None, Field(description="the latest miss in `total` or `later`")]
+    is_repair: NotRequired[
+        Annotated[
+            bool,
+            Field(
+                description="the command has ended a fault; all steps of a fault storm count as faults",
+                json_schema_extra={"x-optional": True},
+            ),
+        ]
+    ]
 
 
 def tally_now(run: RunState, pairs: Iterable[Charged]) -> DeliveryTally:
@@ -87,19 +97,28 @@ def recent_misses(run: RunState) -> int:
     return tally_now(run, ((p, p.expected) for p in made_between(run.publications, since_s)))["missed"]
 
 
+def has_misses(run: RunState) -> bool:
+    """Return whether a delivery has been missed since the warm-up, so that the accounts have a cause to show."""
+    counted = made_between(run.publications, run.scenario.warmup_s)
+    return any(p.missing() and delivery_states.missed(run, p) for p in counted)
+
+
 def _misses(run: RunState, episode: Recovery) -> FaultMisses:
     _, made, pairs = charges(run.recoveries.all, run.protocol, run.publications, episode.t)[0]
     earlier = [pair for pair in pairs if pair[0].t < episode.t]
     # A long run has many later publications, and most of them have reached everybody.
     after = run.publications[made[-1].number :] if made else made_between(run.publications, episode.t)
     later = [(p, p.expected) for p in after if p.missing()]
-    return FaultMisses(
+    misses = FaultMisses(
         total=tally_now(run, pairs),
         earlier=tally_now(run, earlier),
         last_earlier=_last_missed(run, earlier),
         later=tally_now(run, later)["missed"],
         last=_last_missed(run, pairs + later),
     )
+    if is_repair(episode) and (is_written(episode) or "loss-burst-over" in episode.caused_by):
+        misses["is_repair"] = True
+    return misses
 
 
 def _last_missed(run: RunState, pairs: Sequence[Charged]) -> MissedPublication | None:

@@ -929,6 +929,8 @@ export interface FaultMisses {
   later: number;
   /** the latest miss in `total` or `later` */
   last: MissedPublication | null;
+  /** the command has ended a fault; all steps of a fault storm count as faults */
+  is_repair?: boolean;
 }
 
 /** A field of a message. */
@@ -2511,6 +2513,8 @@ export interface Recovery {
   misses: FaultMisses;
   /** the missed deliveries of the last minute, which a slow radio stretches */
   recent_misses: number;
+  /** only if a delivery has been missed since the warm-up */
+  has_misses?: boolean | null;
   /** the same for the latest episode, if a change of subscriptions has opened it */
   subscription_misses?: FaultMisses | null;
 }

@@ -164,7 +164,7 @@ export const SHAPES = {
 
   FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string", "search": {"any": ["string", "null"]}, "advice": "string"},
 
-  FaultMisses: {"total": "DeliveryTally", "earlier": "DeliveryTally", "last_earlier": {"any": ["MissedPublication", "null"]}, "later": "number", "last": {"any": ["MissedPublication", "null"]}},
+  FaultMisses: {"total": "DeliveryTally", "earlier": "DeliveryTally", "last_earlier": {"any": ["MissedPublication", "null"]}, "later": "number", "last": {"any": ["MissedPublication", "null"]}, "is_repair": {"any": ["undefined", "boolean"]}},
 
   FieldValue: {"name": "string", "value": "string"},
 
@@ -406,7 +406,7 @@ export const SHAPES = {
 
   ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
 
-  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "recent_misses": "number", "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}, "misses": "FaultMisses", "recent_misses": "number", "has_misses": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "subscription_misses": {"any": ["undefined", {"any": ["FaultMisses", "null"]}]}},
 
   RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number", "faults_until_s": {"any": ["undefined", "number"]}, "is_cut_off": {"any": ["undefined", "boolean"]}},
 

@@ -9,7 +9,7 @@ import pytest
 
 from engine.core.trace import DELIVER, DROP, RECV, SEND
 from engine.run.measure.live_metrics import live_metrics
-from engine.run.measure.misses import misses_of, recent_misses, subscription_misses_of
+from engine.run.measure.misses import has_misses, misses_of, recent_misses, subscription_misses_of
 from engine.run.report import run_report
 from tests.engine.support import document_of, long_unless, play, publish, scenario, subscribe
 
@@ -103,6 +103,19 @@ def test_a_later_subscription_has_a_count_of_its_own():
     misses = subscription_misses_of(run)
     assert (misses["total"]["missed"], misses["last"]) == (1, {"number": 1, "t": 20.01})
     assert (misses_of(run)["total"]["missed"], misses_of(run)["later"]) == (0, 1)
+
+
+@pytest.mark.parametrize(("warmup_s", "is_counted"), [(0, True), (11, False)])
+def test_a_repair_is_named_and_the_misses_of_its_fault_stay_known(warmup_s, is_counted):
+    events = [subscribe("2"), publish("0", 10)]
+    events += [
+        {"t": t, "do": do, "link": ["1", "2"]} for t, do in ((10.1, "fail-link"), (80, "restore-link"))
+    ]
+    run = play(document_of("flooding", LINE, events, 90, radio={"delay_s": 0.2}, warmup_s=warmup_s), 10.05)
+    assert not has_misses(run)
+    for t, is_repair in ((79, None), (81, True)):
+        run.advance(t)
+        assert (misses_of(run).get("is_repair"), has_misses(run)) == (is_repair, is_counted)
 
 
 def test_a_miss_is_recent_for_a_minute():
