@@ -7,7 +7,13 @@ function runOf(title: string, tree: number, routes: number, more = {}, bytes: nu
   const layers = bytes.map((sent, k) => ({ name: ['tree', 'routes'][k]!, title: '', bytes: sent }))
   return {
     title,
-    figures: { expected: 9999, awaited: 0, accounts: { causes, layers, is_coarse: false }, ...more },
+    figures: {
+      expected: 9999,
+      awaited: 0,
+      healings: [],
+      accounts: { causes, layers, is_coarse: false },
+      ...more,
+    },
   }
 }
 
@@ -21,6 +27,14 @@ it.each([
   [
     [runOf('A', 0, 0), runOf('B', 0, 7), runOf('C', 0, 0)],
     'A missed no delivery, B 7 and C none. All of B’s misses stopped at a missing or outdated route.',
+  ],
+  [
+    [runOf('A', 1, 0, { healings: [{ cause: { do: 'fail-link' } }] })],
+    'In the whole run, A missed 1 delivery. It stopped at a gap in the tree.',
+  ],
+  [
+    [runOf('A', 1, 0, { healings: [{ cause: { do: 'fail-link' } }], warmup_s: 30 })],
+    'Since the warm-up, A missed 1 delivery. It stopped at a gap in the tree.',
   ],
   [[runOf('A', 0, 0, { awaited: 1 })], 'A has missed no delivery so far.'],
   [[runOf('A', 0, 0), runOf('B', 0, 0)], 'Neither run has missed a delivery.'],

@@ -1,7 +1,7 @@
 /** Arranges the misses by cause and the bytes by layer as tables, and words their headline. The engine supplies the titles. */
-import { causeColor, layerColors } from '../canvas/accountColors'
+import { causeColor, layerColor } from '../canvas/accountColors'
 import type { Token } from '../canvas/theme'
-import { andList, count, percentOf, plural } from '../util/format'
+import { andList, capitalise, count, percentOf, plural } from '../util/format'
 import { maxBy, sumBy } from '../util/lists'
 import { unitFor } from '../util/units'
 import { ACCOUNTS } from '../wire/accounts.gen'
@@ -9,7 +9,7 @@ import type { Accounts, Figures } from '../wire/messages.gen'
 
 export interface AccountedRun {
   title: string
-  figures: Pick<Figures, 'expected' | 'awaited'> & { accounts: Accounts }
+  figures: Pick<Figures, 'expected' | 'awaited' | 'warmup_s' | 'healings'> & { accounts: Accounts }
 }
 
 export interface AccountRow {
@@ -48,11 +48,10 @@ export function missesOf(runs: readonly AccountedRun[]): Account {
 
 export function bytesOf(runs: readonly AccountedRun[]): Account {
   const layers = runs[0]?.figures.accounts.layers ?? []
-  const colors = layerColors(layers.map(({ name }) => name))
   const rows = layers.map(({ name, title }, k) => ({
     name,
     title,
-    color: colors[k]!,
+    color: layerColor(name),
     values: runs.map(({ figures }) => figures.accounts.layers[k]?.bytes ?? 0),
   }))
   const totals = totalsOf(rows, runs)
@@ -93,10 +92,17 @@ function missesHeadline(runs: readonly AccountedRun[], worst: AccountedRun, name
   return `${runs.length === 2 ? counts.join(', and ') : andList(counts)}. ${subject} stopped at ${wordsOf(name).obstacle}.`
 }
 
+/** Says which time the accounts cover, if the story may count the misses of one fault beside them. */
+function periodOf(runs: readonly AccountedRun[]): string {
+  if (!runs.some(({ figures }) => figures.healings.some(({ cause }) => cause))) return ''
+  return runs.some(({ figures }) => figures.warmup_s) ? 'since the warm-up' : 'in the whole run'
+}
+
 /** Returns the headline of the accounts. If nothing was missed, it says so. It is empty if no delivery was expected. */
 export function headlineOf(runs: readonly AccountedRun[]): string {
-  const largest = largestCause(runs)
-  if (largest) return missesHeadline(runs, runs[largest.run]!, largest.name)
+  const [largest, period] = [largestCause(runs), periodOf(runs)]
+  if (largest)
+    return `${period && `${capitalise(period)}, `}${missesHeadline(runs, runs[largest.run]!, largest.name)}`
   if (!runs.some(({ figures }) => figures.expected)) return ''
   const soFar = runs.some(({ figures }) => figures.awaited) ? ' so far' : ''
   if (runs.length === 1) return `${runs[0]!.title} has missed no delivery${soFar}.`

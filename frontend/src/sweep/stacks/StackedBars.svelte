@@ -4,6 +4,7 @@
   import type { Theme } from '../../canvas/theme'
   import TableFrame from '../panels/TableFrame.svelte'
   import { blocksOf } from '../columns'
+  import type { Part } from './families'
   import { fittedLayout } from './layout'
   import { barName, barText, type Bar, type Stack } from './stacks'
 
@@ -23,9 +24,14 @@
   let { stacks, palette, colors, isText, height, chosen, onchoose, svg = $bindable() }: Props = $props()
   let width = $state(0)
   const { color } = $derived(palette)
-  const { labels, bars, barHeight, height: bottom } = $derived(fittedLayout(stacks, width, height))
+  const note = $derived(chosen === undefined ? '' : 'Bold: the replay’s bar')
+  const { labels, bars, barHeight, height: bottom } = $derived(fittedLayout(stacks, width, height, note))
   const choose = ({ run }: Bar): void => void (run !== null && onchoose?.(run))
 </script>
+
+{#snippet mark(part: Part, x: number, y: number, fill = textOn(color[part.color]))}
+  <text {x} {y} {fill} font-size="10" font-weight="650" text-anchor="middle">{part.mark}</text>
+{/snippet}
 
 <div class="stacks" data-testid="stacks" bind:clientWidth={width}>
   {#if isText}
@@ -69,7 +75,10 @@
       aria-label="{stacks.map(({ title }) => title).join('. ')}. The text form lists the values."
     >
       {#each labels as { text, x, y, kind, name = '', part }, k (k)}
-        {#if part}<rect x={x - 16} y={y - 10} width="11" height="11" fill={color[part.color]} />{/if}
+        {#if part}
+          <rect x={x - 18} y={y - 11} width="14" height="14" fill={color[part.color]} />
+          {@render mark(part, x - 11, y - 0.5)}
+        {/if}
         <text
           {x}
           {y}
@@ -87,9 +96,11 @@
         <g transform="translate({x} {y})" class={[onchoose && 'hit']} onclick={() => choose(bar)}>
           <title>{barText(stack, bar)}</title>
           <rect width={room} height={barHeight} fill={color.panel} fill-opacity="0" />
-          {#each segments as { part, x: left, width: length, label } (part.metric)}
+          {#each segments as { part, x: left, width: length, label, middle, isThin } (part.metric)}
             <rect x={left} width={length} height={barHeight} fill={color[part.color]} />
-            {#if label}<text x={left + 5} y={baseline} fill={textOn(color[part.color])}>{label}</text>{/if}
+            {#if label}<text x={left + 5} y={baseline} fill={textOn(color[part.color])}>{label}</text>
+            {:else if isThin}{@render mark(part, middle, -2, color.ink)}
+            {:else}{@render mark(part, middle, baseline)}{/if}
           {/each}
           <text
             x={end + 5}

@@ -1,5 +1,5 @@
 /** Describes the families of metrics whose members add up to a total: misses by cause, and bytes by layer. */
-import { causeColor, layerColors } from '../../canvas/accountColors'
+import { causeColor, layerColor, markOf } from '../../canvas/accountColors'
 import type { Token } from '../../canvas/theme'
 import { ACCOUNTS } from '../../wire/accounts.gen'
 
@@ -9,6 +9,7 @@ export interface Part {
   /** Completes the verb of its family. */
   phrase: string
   color: Token
+  mark: string
 }
 
 export interface Family {
@@ -24,8 +25,6 @@ export interface Family {
   parts: Part[]
 }
 
-const layerTokens = layerColors(Object.keys(ACCOUNTS.layers))
-
 export const FAMILIES: readonly Family[] = [
   {
     name: 'missed_by',
@@ -39,6 +38,7 @@ export const FAMILIES: readonly Family[] = [
       title,
       phrase: obstacle,
       color: causeColor(name),
+      mark: markOf(name),
     })),
   },
   {
@@ -47,11 +47,12 @@ export const FAMILIES: readonly Family[] = [
     total: 'bytes',
     noun: 'bytes',
     verb: 'went to',
-    parts: Object.entries(ACCOUNTS.layers).map(([name, title], k) => ({
+    parts: Object.entries(ACCOUNTS.layers).map(([name, title]) => ({
       metric: `bytes_for.${name}`,
       title,
       phrase: `“${title}”`,
-      color: layerTokens[k]!,
+      color: layerColor(name),
+      mark: markOf(name),
     })),
   },
 ]

@@ -92,6 +92,15 @@ describe('stacked bars', () => {
     expect(bars[0]!.segments.map(({ label }) => label)).toEqual(['', 'Ring'])
   })
 
+  it('mark each part with a letter of its own, above the bar if it is thin', () => {
+    for (const { parts } of FAMILIES) expect(new Set(parts.map(({ mark }) => mark)).size).toBe(parts.length)
+    const bar = { ...stacks[1]!.bars[0]!, values: [1, 1, 998], total: 1000 }
+    const stack = { ...stacks[1]!, parts: FAMILIES[1]!.parts.slice(0, 3), bars: [bar] }
+    const [first, second, wide] = layOut([stack], 400, 24).bars[0]!.segments
+    expect([first!.isThin, second!.isThin, wide!.isThin]).toEqual([true, true, false])
+    expect(second!.middle - first!.middle).toBeGreaterThan(8)
+  })
+
   it('are in the address, but only for a sweep that has a whole family', () => {
     const lines = { ...view, chart: 'lines' as const }
     const hash = formatView(view, lines, dims, null)
