@@ -3,7 +3,7 @@ import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { expect, openSession, until } from './page.ts'
 import { lettersOf, savedSvg } from './saved.ts'
-import { explanation, story } from './story.ts'
+import { explanation, latestPublication, story } from './story.ts'
 import { stepTo } from './time.ts'
 
 /** Three links join the subscribers to node 4. At 13 s, node 4 keeps only its link to node 7, and does not notice. */
@@ -55,5 +55,35 @@ test('a publication shows its optimum, and a cause leads to one of its misses @s
     await expect(explanation(page)).toContainText('missed')
     await until(page, () => window.ringcast.t < 14)
     await expect(missed).toHaveText('6')
+    await page.keyboard.press('Escape')
+    await until(page, () => window.ringcast.t >= 15)
+    await expect(accounts.getByRole('button', { name: 'Show one' })).toBeFocused()
   })
+})
+
+test('after a repair, the story has the optimum and still leads to old causes @slow', async ({ page }) => {
+  const events = [
+    ...GRID.events,
+    { t: 14, do: 'restore-link', link: ['4', '1'] },
+    { t: 14.01, do: 'publish', node: '4', channel: 'c' },
+    { t: 75, do: 'publish', node: '4', channel: 'c' },
+  ]
+  await openSession(page, { ...GRID, events, duration_s: 120 })
+  await stepTo(page, 76)
+  await expect(latestPublication(page)).toContainText(
+    /the change\. This publication took \d+ transmissions\.\s+The optimum is 4\./,
+  )
+  await expect(latestPublication(page).getByRole('button', { name: 'Causes' })).toBeVisible()
+})
+
+test('a saved picture of a comparison has the misses of the screen @slow', async ({ page }) => {
+  // The misses are older than a minute, so no count of recent misses can stand in for them.
+  const compare = [{ protocol: { name: 'single-tree', params: GRID.protocol.params } }]
+  await openSession(page, { ...GRID, compare, duration_s: 120 })
+  await expect(page.getByTestId('compared')).toHaveCount(2)
+  await stepTo(page, 76)
+  await expect(page.getByTestId('compared')).toContainText([/6 deliveries were missed/, /6 deliveries were/])
+  expect(lettersOf(await savedSvg(page)).match(/\ddeliveriesweremissed/g)).toEqual(
+    Array(2).fill('6deliveriesweremissed'),
+  )
 })

@@ -13,7 +13,7 @@
   }
   let { account, runs, selected, onselect, testid }: Props = $props()
 
-  const values = $derived(account.rows.flatMap(({ values }) => values))
+  const values = $derived(account.rows.flatMap((row) => row.values))
   const most = $derived(Math.max(1, ...values))
   const digits = $derived(Math.max(1, ...values.map((value) => account.text(value).length)))
 </script>
@@ -97,6 +97,15 @@
     gap: 5px;
     padding: 0;
     white-space: nowrap;
+  }
+  /* A number must not run into the next column. */
+  td:not(:last-child) {
+    padding-right: 8px;
+  }
+  @media (max-height: 760px) {
+    tr:not(:has(button)) {
+      min-height: 20px;
+    }
   }
   thead th,
   tfoot :is(th, td) {

@@ -1,4 +1,9 @@
 <!-- Shows where the missed deliveries of the runs stopped and where their bytes went, and opens *Why?* for a cause. -->
+<script lang="ts" module>
+  /** The selected cause outlives the panel, which a jump in time or a small screen closes. */
+  let chosen = $state('')
+</script>
+
 <script lang="ts">
   import { protocolColors } from '../canvas/protocolColors'
   import { comparison } from '../state/comparison.svelte'
@@ -29,7 +34,6 @@
   )
   const measuredTime = $derived(leads ? measuredTimeOf(runs) : '')
 
-  let chosen = $state('')
   const selected = $derived(
     misses.rows.some(({ name }) => name === chosen) ? chosen : largestCause(runs)?.name,
   )

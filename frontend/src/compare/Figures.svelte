@@ -2,6 +2,7 @@
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { largestCause, type AccountedRun } from './accounts'
   import Accounts from './Accounts.svelte'
@@ -11,15 +12,21 @@
 
   type Runs = (AccountedRun & ComparedFigures)[]
 
-  let runs = $state.raw<Runs>([])
+  const sessions = $derived(comparison.runs.map((one) => one.session).join())
+  let shown = $state.raw<{ sessions: string; runs: Runs }>()
+  const runs = $derived(shown?.sessions === sessions ? shown.runs : [])
   /** *Why?* goes back to its miss. The numbers stay meanwhile, so that the owner can go on to the next cause. */
   const isHeld = $derived(ui.why !== null && session.owner && runs.length > 0)
-  const asks = $derived(!isHeld && !run.real)
+  const asks = $derived(!isHeld && !run.real && !run.hunting)
   $effect(() => (asks ? watchFigures({ accounts: true }) : undefined))
+  /** After *Why?*, they stay until the present has been counted again, and so does the focus. */
+  let lingers = false
   $effect.pre(() => {
-    if (isHeld) return
+    if (isHeld) return void (lingers = true)
     const latest = latestFigures()
-    runs = latest.every(({ figures }) => figures.accounts) ? (latest as Runs) : []
+    const isCounted = latest.length > 0 && latest.every(({ figures }) => figures.accounts)
+    if (isCounted || !lingers) shown = { sessions, runs: isCounted ? (latest as Runs) : [] }
+    if (isCounted && !run.looksBack) lingers = false
   })
 
   /** A comparison without misses begins with its own finding. */
@@ -31,6 +38,8 @@
     <section class="mute">
       Metrics need a simulated run. <i>Totals</i> counts the messages of this testbed.
     </section>
+  {:else if run.hunting}
+    <section class="mute">The metrics are hidden until the fault is found.</section>
   {:else if runs.length}
     {#if leads}<Accounts {runs} {leads} />
       <hr />{/if}

@@ -81,8 +81,8 @@
 
   /** After a fault, a header without a chart and a saved picture have the chart's count of misses too. */
   const news = $derived(
-    charged?.lastMissed
-      ? [otherNews, missesText(charged, originOf(of), true)].filter(Boolean).join(' · ')
+    charged && (charged.lastMissed || of.headline?.topic === 'missed')
+      ? [otherNews, charged.lastMissed && missesText(charged, originOf(of), true)].filter(Boolean).join(' · ')
       : life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
   )
 

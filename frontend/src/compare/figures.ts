@@ -200,6 +200,7 @@ function healingText(t: number, figures: Figures): string {
   if (healing === figures.healings.at(-1) && connectsNoNodes(standingIn(figures, 'healed_s')))
     return 'no links'
   if (healing?.promised === false) return 'not promised'
+  if (healing && !healing.healed && healing.seconds < 0.05) return healing.final ? 'interrupted' : '…'
   const bound = healing?.healed ? (healing.interrupted ? 'at least ' : '') : 'over '
   return `${bound}${durationText(healing?.seconds ?? 0)}`
 }

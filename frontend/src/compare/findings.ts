@@ -257,7 +257,10 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
   const mayRise = others.some(({ figures }) => figures.awaited) ? ' The delivery ratio may still rise.' : ''
   const unsettled = Math.max(0, ...others.map(({ figures: f }) => f.publications - f.settled.publications))
   const latest = unsettled > 1 ? plural(unsettled, 'publication') : 'publication'
+  // The list of healings begins with the start-up, unless it was cut.
+  const listed = runs.find(({ figures }) => figures.healings[0]?.t)?.figures.healings.length
   return [
+    ...(listed ? [`The table has rows only for the latest ${listed} faults and repairs.`] : []),
     ...(differInReachability(runs)
       ? ['The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.']
       : []),

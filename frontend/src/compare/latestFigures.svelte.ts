@@ -20,7 +20,7 @@ let accountants = 0
 /** An audience asks less often, because the server counts again for each request. */
 const everyMs = $derived(EVERY_MS * (session.owner ? 1 : Math.ceil((run.state?.viewers || 1) / 10)))
 /** Changes with the compared runs, and with each jump in time. */
-const timeline = $derived([run.state?.jumps, ...comparison.runs.map(({ session }) => session)].join())
+const timeline = $derived([run.state?.jumps, ...comparison.runs.map((one) => one.session)].join())
 
 /** Fetches the metrics, unless a request is under way or this moment has been fetched already. */
 async function ask(): Promise<void> {
@@ -53,8 +53,8 @@ export function watchFigures({ accounts = false } = {}): () => void {
 
 /** Returns the metrics of all runs, or an empty list while some are missing. */
 export function latestFigures(): ComparedFigures[] {
-  const found = comparison.runs.flatMap(({ session }, k) => {
-    const figures = answer?.timeline === timeline ? answer.runs[session] : undefined
+  const found = comparison.runs.flatMap((one, k) => {
+    const figures = answer?.timeline === timeline ? answer.runs[one.session] : undefined
     return figures ? [{ title: comparison.titles[k] ?? '', figures }] : []
   })
   return found.length === comparison.runs.length ? found : []

@@ -61,7 +61,12 @@
 
 <aside id="drawer" aria-label="Drawer">
   <div class="top">
-    <div role="tablist" aria-label="Pages of the drawer" class={{ many: tabs.length > 4 }} bind:this={list}>
+    <div
+      role="tablist"
+      aria-label="Pages of the drawer"
+      class={{ many: tabs.length > 4, most: tabs.length > 5 }}
+      bind:this={list}
+    >
       {#each tabs as [name, title] (name)}
         <button
           role="tab"
@@ -145,6 +150,16 @@
     }
     .many [role='tab'] {
       padding-inline: 4px;
+      font-size: var(--t0);
+    }
+  }
+  @container drawer (max-width: 440px) {
+    .most {
+      justify-content: space-between;
+      margin-inline: -4px -6px;
+    }
+    .most [role='tab'] {
+      padding-inline: 2px;
       font-size: var(--t0);
     }
   }

@@ -82,7 +82,9 @@ function lookCommands(): Command[] {
       },
       tab('Events', 'events', 'log history'),
       totals,
-      !run.real && tab('Metrics', 'metrics', 'comparison results causes missed deliveries lost bytes layers'),
+      !run.real &&
+        !run.hunting &&
+        tab('Metrics', 'metrics', 'comparison results causes missed deliveries lost bytes layers'),
       ...panes.options.map(pane),
       { label: 'Zoom in', icon: 'plus', words: 'larger', does: zoomIn },
       { label: 'Zoom out', icon: 'minus', words: 'smaller', does: zoomOut },

@@ -7,7 +7,7 @@
   import Backdrop from './Backdrop.svelte'
   import { episodeOf } from './episode'
   import { leaseTimers } from './leases'
-  import { deliveriesOf, originOf } from './misses'
+  import { deliveriesOf, originName, originOf } from './misses'
   import { earlierNote, stretchesOf } from './notes'
   import { barsOf, barText } from './publicationBars'
   import Publications from './Publications.svelte'
@@ -47,7 +47,8 @@
   const span_s = $derived(spanOf(among.map(extentOf)))
   const at = (t: number): number => (t - from_s) / span_s
   const isChange = $derived(among.length === 1 && of.state?.recovery.reading?.kind === 'subscription')
-  const origin = $derived(isChange ? 'change' : from_s > 0 ? 'fault' : 'start')
+  const deliveries = $derived(deliveriesOf(of, from_s))
+  const origin = $derived(isChange ? 'change' : originName(deliveries, from_s))
   const leaving = $derived(isChange ? of.routes?.unsubscription : null)
   const rows = $derived(steps ? rowsOf(steps, of.layerSteps, leaving?.nodes.length === 1) : [])
   const left = $derived.by(() => {
@@ -61,7 +62,7 @@
   const hasTimers = $derived(width >= WITH_TIMERS && !leases.length)
   const old = $derived(rows.length === 1 ? leaving?.old : null)
   const leading = $derived(steps && leadingRow(rows, steps))
-  const earlier = $derived(steps && earlierNote(steps))
+  const earlier = $derived(steps && earlierNote(steps, origin))
   const stretches = $derived(
     (steps ? stretchesOf(steps, from_s > 0) : []).filter(
       (one, k) => !k || (at(one.to_s) - at(one.from_s)) * plotWidth >= (one.text.length + 4) * LETTER,
@@ -71,7 +72,6 @@
   const emptiest = $derived(steps ? steps.totals.layers_s.indexOf(Math.min(...steps.totals.layers_s)) : 0)
 
   const publishes = $derived(of.offers('publish'))
-  const deliveries = $derived(deliveriesOf(of, from_s))
   const { bars, barWidth } = $derived(barsOf(deliveries.publications, from_s, span_s, plotWidth))
   const missed = $derived(deliveries.total.missed)
   const noMiss = $derived(

@@ -7,7 +7,7 @@ import type { FaultMisses, MissedPublication, DeliveryTally } from '../wire/mess
 import { faultTimeOf } from './hasRepair'
 
 /** What has become of the deliveries that a fault concerns. `FaultMisses` describes the counts. */
-export interface PeriodDeliveries extends Pick<FaultMisses, 'total' | 'later'> {
+export interface PeriodDeliveries extends Pick<FaultMisses, 'total' | 'later' | 'is_repair'> {
   /** The known publications since the fault. One entry before them stands for all misses of earlier publications. */
   publications: TalliedPublication[]
   lastMissed: MissedPublication | null
@@ -21,7 +21,7 @@ export const originOf = ({ state }: Pick<Run, 'state'>): number => faultTimeOf(s
 export function periodOf(misses: FaultMisses | undefined, since: TalliedPublication[]): PeriodDeliveries {
   const { total = NONE, earlier = NONE, last_earlier = null, later = 0, last = null } = misses ?? {}
   const publications = last_earlier ? [{ ...last_earlier, ...earlier }, ...since] : since
-  return { publications, total, later, lastMissed: last }
+  return { publications, total, later, lastMissed: last, ...(misses?.is_repair && { is_repair: true }) }
 }
 
 /** Returns the deliveries of the episode that began at `from_s`: the latest fault, or a later change of subscriptions. */
@@ -33,16 +33,21 @@ export function deliveriesOf(run: Run, from_s = originOf(run)): PeriodDeliveries
   return periodOf(misses ?? undefined, run.measures.shownRatio.between(from_s, t))
 }
 
+/** Names the moment `from_s`. In the chart, a "repair" is the network's own work, so a command that repairs is a change. */
+export const originName = ({ is_repair }: PeriodDeliveries, from_s: number): string =>
+  from_s > 0 ? (is_repair ? 'change' : 'fault') : 'start'
+
 /**
  * Says how many deliveries were missed and, unless `briefly`, when the last was. It can be empty.
  * `origin` names the moment `from_s`.
  */
 export function missesText(
-  { total, later, lastMissed }: PeriodDeliveries,
+  deliveries: PeriodDeliveries,
   from_s: number,
   briefly = false,
-  origin = from_s > 0 ? 'the fault' : 'the start',
+  origin = `the ${originName(deliveries, from_s)}`,
 ): string {
+  const { total, later, lastMissed } = deliveries
   if (!lastMissed)
     return total.expected ? `No ${briefly ? 'miss' : 'delivery has been missed'} since ${origin}.` : ''
   const missed = `${plural(total.missed || later, 'delivery was', 'deliveries were')} missed`

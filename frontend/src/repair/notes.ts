@@ -14,13 +14,13 @@ export interface Stretch extends Note {
 }
 
 /** Returns the key to the hatched bars, if there are any. */
-export const earlierNote = ({ periods }: RepairSteps): Note | null =>
+export const earlierNote = ({ periods }: RepairSteps, origin = 'fault'): Note | null =>
   periods.some(({ kind }) => kind === 'earlier')
     ? {
-        text: 'wrong before the fault',
+        text: `wrong before the ${origin}`,
         explanation:
           'A hatched bar shows errors that an earlier fault or the start-up left: ' +
-          'its layer has been wrong since before this fault.',
+          `its layer has been wrong since before this ${origin}.`,
       }
     : null
 

@@ -53,7 +53,7 @@ export function leadingRow(rows: readonly Row[], { current, totals }: RepairStep
 const KINDS: Record<StepPeriod['kind'], string> = {
   repair: '',
   correct: '',
-  earlier: ' (wrong since before the fault)',
+  earlier: ' (wrong already before)',
   relapse: ' (a relapse)',
   subscription: ' (after a change of subscriptions)',
 }

@@ -116,6 +116,6 @@ class Comparison {
 
 export const comparison = new Comparison()
 
-/** Returns whether the drawer and the menu offer the metrics: for a comparison, or once something has been published. */
-export const hasMetrics = ({ real, publications }: Run): boolean =>
-  comparison.compares || (!real && publications.length > 0)
+/** Returns whether the drawer and the menu offer the metrics: for a comparison, or once something has been published. Their causes would give a hidden fault away. */
+export const hasMetrics = ({ real, hunting, publications }: Run): boolean =>
+  !hunting && (comparison.compares || (!real && publications.length > 0))

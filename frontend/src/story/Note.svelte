@@ -17,6 +17,8 @@
     /** The children show more of themselves in the panel. */
     expands?: boolean
     children: Snippet
+    /** Follows the children, and is told whether it is in the panel. */
+    tail?: Snippet<[boolean]> | undefined
     /** What only the panel shows, below the details. */
     more?: Snippet | undefined
     actions?: Snippet
@@ -27,6 +29,7 @@
     details = [],
     expands = false,
     children,
+    tail,
     more,
     actions,
     ondismiss,
@@ -45,11 +48,13 @@
       {#if glyph === 'info'}<Icon name={glyph} />{:else}<GlyphIcon name={glyph} size={15} />{/if}
     </span>
   {/if}
-  <div class="text" data-clamped={clamped || null} {@attach measure}>{@render children()}</div>
+  <div class="text" data-clamped={clamped || null} {@attach measure}>
+    {@render children()}{@render tail?.(false)}
+  </div>
   {#if clamped || expands || details.length || more || open}
     <Panel label="More about the run" bind:open>
       {#snippet button()}More{/snippet}
-      <div>{@render children()}</div>
+      <div>{@render children()}{@render tail?.(true)}</div>
       {#each details as detail, k (k)}<p>{detail}</p>{/each}
       {@render more?.()}
     </Panel>

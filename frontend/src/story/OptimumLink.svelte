@@ -125,6 +125,13 @@
 <style>
   button {
     margin-inline: 0.1em 0.35em;
+    color: var(--sub);
+    font-weight: 600;
+    text-decoration: underline;
+  }
+  /* It ends a text that is cut off, and whose *More* repeats it. */
+  :global([data-clamped]) button {
+    visibility: hidden;
   }
   button[aria-pressed='true'] {
     background: color-mix(in srgb, var(--sub) 14%, var(--paper));

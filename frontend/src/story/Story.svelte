@@ -24,7 +24,6 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
-  import { media } from '../util/media.svelte'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
@@ -39,6 +38,7 @@
   import type { Link, Status, Story } from './scene'
   import Sentence from './Sentence.svelte'
   import SharedMoment from './SharedMoment.svelte'
+  import { joined } from './status'
   import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
 
@@ -74,8 +74,9 @@
   offerCaption('story', () => {
     if (!story) return null
     const text = said ? `${said.lead} ${said.text}`.trim() : belowText(story)
-    const title = `${headlineText(story.main)} ${optimum.sentence}`.trim()
-    return { title, text, publication: story.main.about?.number }
+    const [above, below] = story.places ? ['', optimum.sentence] : [optimum.sentence, '']
+    const title = joined(headlineText(story.main), above)
+    return { title, text: joined(text, below), publication: story.main.about?.number }
   })
 
   /** The air view explains how the flood of the sentence has spread, and why a publication was missed. */
@@ -93,11 +94,8 @@
 
   /** The metrics say where the missed deliveries stopped, except those of the warm-up. */
   const leadsToCauses = $derived(
-    ui.drawer !== 'metrics' &&
-      !(ui.parts || ui.presenting || run.real || run.hunting || media.phone) &&
-      comparison.runs.some(({ publications, effective }) =>
-        publications.some((p) => p.t >= (effective?.warmup_s ?? 0) && missedBy(p).length),
-      ),
+    !(ui.parts || ui.presenting || run.real || run.hunting) &&
+      comparison.runs.some(({ state }) => state?.recovery.has_misses),
   )
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
@@ -151,13 +149,29 @@
     </span>{/if}{#if verdict?.caveat}{' '}<small>{verdict.caveat}</small>{/if}
 {/snippet}
 
+{#snippet optimumLink(isRepeated: boolean)}
+  {' '}{#if isRepeated}{optimum.sentence}{:else}
+    <Lazy part={() => import('./OptimumLink.svelte')} quiet about={story?.main.about} />
+  {/if}
+{/snippet}
+
+{#snippet causes()}
+  {#if leadsToCauses}
+    <button class="link" title="Where the missed deliveries stopped" onclick={() => ui.openDrawer('metrics')}>
+      Causes
+    </button>
+  {/if}
+{/snippet}
+
 {#snippet note({ glyph, lead, text, details, link }: Status, testid: string)}
   {const more = $derived(holdsChart && testid === 'status' ? chart : undefined)}
-  <Note glyph={story?.places ? null : glyph} {details} {more} data-testid={testid}>
+  {const tail = $derived(hasOptimum && testid === 'deliveries' ? optimumLink : undefined)}
+  <Note glyph={story?.places ? null : glyph} {details} {tail} {more} data-testid={testid}>
     {#if lead && !story?.places}<b class={{ amber: !comparison.compares }}>{lead}</b>{/if}
     {text}
     {#snippet actions()}
       {#if link}<button class="link" onclick={() => follow(link)}>{link.label}</button>{/if}
+      {#if testid === 'deliveries'}{@render causes()}{/if}
     {/snippet}
   </Note>
 {/snippet}
@@ -172,11 +186,7 @@
   {#if story?.places && story.main.link}
     <button class="link offer" onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
   {/if}
-  {#if leadsToCauses}
-    <button class="link" title="Where the missed deliveries stopped" onclick={() => ui.openDrawer('metrics')}>
-      Causes
-    </button>
-  {/if}
+  {#if !story?.places?.publication}{@render causes()}{/if}
   {#if leadsToAir}
     <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
   {/if}
@@ -216,11 +226,7 @@
     <p class="main" {@attach fitSentence}>
       {#if story}
         <span data-testid="sentence">{@render headline(story.main)}</span>
-        {#if hasOptimum}<Lazy
-            part={() => import('./OptimumLink.svelte')}
-            quiet
-            about={story.main.about}
-          />{/if}
+        {#if hasOptimum}{@render optimumLink(false)}{/if}
         {#if story.main.link}
           <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
         {/if}

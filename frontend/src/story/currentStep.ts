@@ -1,4 +1,5 @@
 /** Words the story's second statement: the step that is running and its nodes, or that all nodes are correct. */
+import { originName } from '../repair/misses'
 import { changeOf } from '../run/commands'
 import { isWrong } from '../run/measures/headline'
 import { layerOf } from '../run/measures/healing'
@@ -70,12 +71,12 @@ const wasWrong = ({ moment }: LatestEvent): string =>
   `The network was already wrong at ${moment ?? 'the fault'}.`
 
 /** Says which relapse this is, and that the healing time stands. */
-function relapseText({ facts }: Scene, steps: RepairSteps): string {
+function relapseText({ facts, repair }: Scene, steps: RepairSteps): string {
   const healed = steps.from_s > 0 && !facts.summary.judgedUpTo && healedOf(facts, steps)
   const since = !healed
     ? `the ${steps.from_s ? 'repair' : 'start-up'}`
     : healed.took_s < INSTANT_S
-      ? 'the fault'
+      ? `the ${originName(repair.deliveries, steps.from_s)}`
       : `the repair, which took ${healed.time}`
   return `This is the ${ordinal(Math.max(1, steps.relapses))} relapse since ${since}.`
 }

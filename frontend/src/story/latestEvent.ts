@@ -113,7 +113,10 @@ function measured(scene: Scene, at: number): LatestEvent {
   )
   const isAt = (time: number): boolean => Math.abs(time - at) < INSTANT_S
   const [first, ...later] = candidates.filter((deed) => deed.t >= at - INSTANT_S)
-  if (first && !isSubscription) return ofDeeds(scene, first, later, at)
+  const named = (isSubscription || scene.repair.deliveries.is_repair) && {
+    moment: isSubscription ? change : 'the change',
+  }
+  if (first && !isSubscription) return { ...ofDeeds(scene, first, later, at), ...named }
   if (first) {
     const isEarlier = !isAt((later.at(-1) ?? first).t)
     return {
@@ -135,7 +138,7 @@ function measured(scene: Scene, at: number): LatestEvent {
   const { cause } = stopwatch
   const clause = cause && isAt(cause.t) ? `${cause.subject} ${cause.past}` : 'the network last changed'
   const words = dated([clause], t - at, { own: false })
-  return { words, key: `change ${at}`, symbol: 'cross', deeds: [], ...(isSubscription && { moment: change }) }
+  return { words, key: `change ${at}`, symbol: 'cross', deeds: [], ...named }
 }
 
 /** Returns the event of the moment shown. Beside a chart, that is the event at which the chart begins. */

@@ -9,6 +9,7 @@ import { plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { Publication } from '../wire/messages.gen'
 import type { LatestEvent } from './latestEvent'
+import { hasServedAll } from './optimum'
 import { startedAt } from './plot'
 import { publicationClause, publicationDetails } from './publication'
 import type { Link, Scene, Status, Told } from './scene'
@@ -83,7 +84,7 @@ function missText({ answers, name }: Scene, p: Publication): string {
 export function publicationPlace(
   scene: Scene,
   event: LatestEvent,
-): (Status & { about?: Publication }) | null {
+): (Status & Pick<Told, 'about' | 'hasCost'>) | null {
   const { publications, facts, repair, leaving } = scene
   if (!scene.protocol.services.includes('publish')) return null
   // The transmissions of a publication that served nobody are known only when no copy of it is left.
@@ -107,6 +108,12 @@ export function publicationPlace(
     : !waste && deliveries.publications.length > 1
   const isChange = facts.summary.stopwatch.kind === 'subscription'
   const away = countOf(p, UNREACHABLE)
+  // Under running traffic, the cost would come and go too quickly to be read.
+  const hasCost =
+    p.t >= (facts.summary.stopwatch.correct_since_s ?? from_s) &&
+    !(isOld || isWrong(facts) || waste || p.duplicates) &&
+    (p.number === scene.ownPublication || !scene.playback.playing) &&
+    hasServedAll(p)
   const text = joined(
     isOld && `It was published before ${event.moment ?? 'the fault'}.`,
     missText(scene, p),
@@ -128,7 +135,11 @@ export function publicationPlace(
   )
   return {
     ...outcomeTitle(p, it),
-    text: text || (scene.spreadText?.(p) ?? ''),
+    text: joined(
+      text || (scene.spreadText?.(p) ?? ''),
+      hasCost && `${text ? 'This publication' : 'It'} took ${plural(p.messages, 'transmission')}.`,
+    ),
+    hasCost,
     details: publicationDetails(p, scene.hasFailed, away > 0),
     link: linkOf(scene, p, missed ? p : deliveries.lastMissed),
     about: p,

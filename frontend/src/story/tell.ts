@@ -67,7 +67,7 @@ function inPlaces(scene: Scene, headline: Told, step: Status, event: LatestEvent
     // Steps and publications follow each other too quickly to be read aloud, so only the first miss is announced.
     key: `${headline.key} ${scene.repair.deliveries.lastMissed !== null}`,
     asks: about && missedBy(about).length ? about.number : undefined,
-    ...(about && { about }),
+    ...(about && { about, hasCost: Boolean(publication.hasCost) }),
   }
   const text = joined(failure && plainText(sentence(failure)), step.text)
   return { main, status: withCircumstances(scene, { ...step, text }), places: { publication } }
