@@ -156,7 +156,7 @@
   @container drawer (max-width: 440px) {
     .most {
       justify-content: space-between;
-      margin-inline: -4px -6px;
+      margin-left: -6px;
     }
     .most [role='tab'] {
       padding-inline: 2px;
