@@ -180,11 +180,11 @@ def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:
         yield f"the recovery includes later changes of subscriptions ({_commands(joined)})"
     if total := healing["missed"]:
         own = last["missed"] + last["kept"] + last["on_its_way"]
-        others = f" ({total:,} with the commands that belong to this fault)" if total > own else ""
+        others = f" ({total:,} with all related and later faults)" if total > own else ""
         yield f"missed meanwhile: {own:,} of the expected deliveries{others}"
     yield from _earlier_faults(earlier)
     if later:
-        yield f"not counted: {plural(len(later), 'later fault')} without visible harm"
+        yield f"the report also has the times of {plural(len(later), 'later fault')}"
     if (
         (latest := stabilisation["faults"][-1]) is not faults[-1]
         and protocol.is_wholly_judged

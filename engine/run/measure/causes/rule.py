@@ -95,6 +95,15 @@ class Rule:
             if unexplained and (reachable := self._recently_served(p, unexplained)):
                 behind = copies.behind_losses(may_ignore=self._is_class)
                 found |= {s: behind.get(s, "") for s in reachable}
+                # If a subscriber has ignored a copy, the broadcasts were not for everybody, and hide no loss.
+                if self._is_class and (
+                    ignoring := {s for s in reachable if not found[s] and s in copies.arrived}
+                ):
+                    unicasts = Copies(
+                        p, [frame for frame in chosen if frame[3] != NONE], trail.moment.structure
+                    )
+                    behind = unicasts.behind_losses(may_ignore=True)
+                    found |= {s: behind.get(s, "") for s in ignoring}
         return {s: cause or "not-forwarded" for s, cause in found.items()}
 
     def _recently_served(self, p: Publication, subscribers: set[int]) -> set[int]:
@@ -111,7 +120,9 @@ class Rule:
         first, soon_s = trail.moment.structure, p.t + self._gap_s
         for frame in trail.frames:
             if frame[0] == NONE:
-                unroutable.append(frame)
+                # An address that names no node comes from a wrong variable, and not from a failed link.
+                if 0 <= frame[3] < self.evidence.moment_at(frame[1]).structure.nodes:
+                    unroutable.append(frame)
             elif select := self._selections[frame[4]][frame[3] == NONE]:
                 at = first if frame[1] <= soon_s else self.evidence.moment_at(frame[1]).structure
                 groups.setdefault((select, at), []).append(frame)

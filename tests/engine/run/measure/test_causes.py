@@ -251,6 +251,25 @@ def test_a_lost_copy_counts_although_a_nearer_node_got_another(example, subscrib
     assert set(causes.values()) == {"loss"}
 
 
+def test_a_flood_for_another_subscriber_hides_no_lost_copy():
+    # Node 6 is a dead end on the way to node 7, so it floods that copy, which passes through node 4.
+    register(Path(__file__).parents[4] / "examples" / "geographic.py")
+    places = [(0, 0), (100, 0), (200, 30), (300, 0), (90, 100), (200, 130), (310, 110), (400, 60)]
+    nodes = [{"id": str(v), "x": x, "y": y} for v, (x, y) in enumerate(places)]
+    links = [list(link) for link in ("01", "12", "23", "14", "45", "25", "56", "37", "36")]
+    events = [subscribe("4"), subscribe("7"), publish("6", 17), publish("6", 19)]
+    events += [{"t": 19.007, "do": "fail-node", "node": "5"}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": links}
+    assert counted(document_of("geographic", topology, events, 30)) == {"dead-link": 1}
+
+
+def test_a_corrupted_address_is_no_failed_link():
+    events = [*(subscribe(node) for node in "367"), publish("0", 20), publish("0", 24.31)]
+    events = [{**event, "channel": "a"} for event in events]
+    events += [{"t": 24.3, "do": "corrupt", "node": "*", "layer": "*"}]
+    assert counted(document_of("rb", grid(2, 4), events, 32, seed=70)) == {"routes": 3}
+
+
 def test_a_loss_does_not_hide_a_hop_limit():
     # The flood ends in the third column, even without the losses in the other row.
     lose = {"t": 1, "do": "loss-burst", "link": ["1", "2"], "loss": 1, "duration_s": 50}
