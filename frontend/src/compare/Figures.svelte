@@ -12,19 +12,21 @@
 
   type Runs = (AccountedRun & ComparedFigures)[]
 
-  const sessions = $derived(comparison.runs.map((one) => one.session).join())
+  const sessions = $derived([run.hunting, ...comparison.runs.map((one) => one.session)].join())
   let shown = $state.raw<{ sessions: string; runs: Runs }>()
   const runs = $derived(shown?.sessions === sessions ? shown.runs : [])
   /** *Why?* goes back to its miss. The numbers stay meanwhile, so that the owner can go on to the next cause. */
   const isHeld = $derived(ui.why !== null && session.owner && runs.length > 0)
-  const asks = $derived(!isHeld && !run.real && !run.hunting)
-  $effect(() => (asks ? watchFigures({ accounts: true }) : undefined))
+  const asks = $derived(!isHeld && !run.real)
+  /** The causes would give a hidden fault away. */
+  const accounts = $derived(!run.hunting)
+  $effect(() => (asks ? watchFigures({ accounts }) : undefined))
   /** After *Why?*, they stay until the present has been counted again, and so does the focus. */
   let lingers = false
   $effect.pre(() => {
     if (isHeld) return void (lingers = true)
     const latest = latestFigures()
-    const isCounted = latest.length > 0 && latest.every(({ figures }) => figures.accounts)
+    const isCounted = latest.length > 0 && latest.every(({ figures }) => figures.accounts || !accounts)
     if (isCounted || !lingers) shown = { sessions, runs: isCounted ? (latest as Runs) : [] }
     if (isCounted && !run.looksBack) lingers = false
   })
@@ -38,8 +40,9 @@
     <section class="mute">
       Metrics need a simulated run. <i>Totals</i> counts the messages of this testbed.
     </section>
-  {:else if run.hunting}
+  {:else if run.hunting && !comparison.compares}
     <section class="mute">The metrics are hidden until the fault is found.</section>
+  {:else if runs.length && !accounts}<FiguresTable {runs} tellsTime />
   {:else if runs.length}
     {#if leads}<Accounts {runs} {leads} />
       <hr />{/if}

@@ -83,7 +83,7 @@ function lookCommands(): Command[] {
       tab('Events', 'events', 'log history'),
       totals,
       !run.real &&
-        !run.hunting &&
+        (comparison.compares || !run.hunting) &&
         tab('Metrics', 'metrics', 'comparison results causes missed deliveries lost bytes layers'),
       ...panes.options.map(pane),
       { label: 'Zoom in', icon: 'plus', words: 'larger', does: zoomIn },

@@ -116,6 +116,6 @@ class Comparison {
 
 export const comparison = new Comparison()
 
-/** Returns whether the drawer and the menu offer the metrics: for a comparison, or once something has been published. Their causes would give a hidden fault away. */
+/** Returns whether the drawer and the menu offer the metrics: for a comparison, or once something has been published. A single run in a hunt has none. */
 export const hasMetrics = ({ real, hunting, publications }: Run): boolean =>
-  !hunting && (comparison.compares || (!real && publications.length > 0))
+  comparison.compares || (!real && !hunting && publications.length > 0)
