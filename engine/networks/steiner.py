@@ -172,7 +172,7 @@ def _approximation(graph: bytes, root: int, others: tuple[int, ...]) -> Iterable
     component, terminals = _component(graph, others[0]), sorted((root, *others))
     if not all(v in component for v in terminals):
         raise ValueError("the terminals are in different partitions")
-    joined = nx.Graph(
+    joined: Any = nx.Graph(
         component.subgraph(nx.approximation.steiner_tree(component, terminals, method="mehlhorn"))
     )
     # The tree's nodes have further links among them, which can make some of these nodes unnecessary.
