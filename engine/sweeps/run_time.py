@@ -90,10 +90,13 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
 def optima_seconds(run: Run) -> float:
     """Return the rough time for all optima of a run. Publications share the work unless subscribers or links change."""
     scenario, demand = run.scenario, run.sizes.demand
-    n, k = demand.nodes, demand.subscriptions // (scenario.workload.channels if scenario.workload else 1)
+    channels = scenario.workload.channels if scenario.workload else 1
+    n, k = demand.nodes, demand.subscriptions // channels
     is_exact = k <= MOST_SUBSCRIBERS and n <= MOST_NODES
     changes = (
         demand.movers or demand.unsubscriptions or any(not isinstance(x, Request) for x in scenario.events)
     )
-    count = demand.publications_within(scenario.duration_s) if changes else 1
+    count = demand.publications_within(scenario.duration_s)
+    if not changes:  # an exact table serves all publishers of a channel, but an approximation only one
+        count = min(count, channels * (1 if is_exact else n))
     return count * (NODE_S * n + (STEP_S * (3.0**k * n + 2.0**k * n**2 + n**3) if is_exact else 0.0))

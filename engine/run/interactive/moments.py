@@ -107,6 +107,11 @@ def _first_undelivered(results: Results, pairs: Sequence[Pair]) -> MetricMoment 
     return moment | {"publication": None} if is_cut_off else moment
 
 
+def _missed_by(results: Results, cause: str) -> MetricMoment | None:
+    causes, pairs = results.causes or {}, _pairs(results.published, Publication.missing)
+    return _first_undelivered(results, [(p, v) for p, v in pairs if causes.get((p.number, v)) == cause])
+
+
 def _undelivered(
     subscribers: Callable[[Publication], set[int]], state: DeliveryState | None = None
 ) -> Search:
@@ -284,6 +289,7 @@ _SEARCHES: dict[str, Search] = {
     "unreceived": _undelivered(_subscribed),
     "routed": _undelivered(lambda p: p.routed & _subscribed(p)),
     "missed": _undelivered(_expected, DeliveryState.MISSED),
+    "missed by": _missed_by,
     "kept": _undelivered(_expected, DeliveryState.KEPT),
     "on its way": _undelivered(_expected, DeliveryState.ON_ITS_WAY),
     "out of reach": _out_of_reach(lambda p: p.out_of_reach),

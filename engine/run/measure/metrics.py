@@ -640,7 +640,7 @@ METRICS = (
         "missed_by", "missed deliveries ({})", "Outcome", "less",
         lambda r: dict.fromkeys(CAUSES) if r.causes is None else count_causes(r.causes), family="cause", on_request=True,
         help="The missed deliveries by the obstacle at which their publication stopped. They add up to all misses.",
-        covers="publications", moment="missed", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
+        covers="publications", moment="missed by", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
     ),
     Metric(
         "on_its_way", "deliveries still on their way", "Outcome", "less", _tally("on_its_way"),

@@ -44,7 +44,7 @@ def run_of(name):
     return played(protocol, topology, "ab", events, 60, radio=radio)
 
 
-def expected_moment(report, events, column):
+def expected_moment(report, events, column, causes):
     """Return the fields that the report implies, or None for a metric with a search that this test does not know."""
     name, _, member = column.partition(".")
     published = [p for p in report["publications"] if p["t"] >= WARMUP_S]
@@ -105,6 +105,7 @@ def expected_moment(report, events, column):
     readings = {
         "delivery_ratio delivered": lambda: first(missed),
         "missed": lambda: first([(p, v) for p, v in missed if v not in p["kept"]]),
+        "missed_by": lambda: first([(p, v) for p, v in missed if causes.get((p["id"], v)) == member]),
         "delivery_of_published received": lambda: first(lacking),
         "out_of_reach": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"]]),
         "cut_off": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"] and v not in failed(p)]),
@@ -141,6 +142,7 @@ def expected_moment(report, events, column):
 def test_the_moment_of_every_metric_agrees_with_the_report(name):
     run = run_of(name)
     report, results = run_report(run), Results(run)
+    causes = {(f"p{number}", run.network.ids[v]): cause for (number, v), cause in results.causes.items()}
     columns = [column for metric in METRICS for column in metric.names(run.protocol)]
     for column in [*columns, "delay_s.p95", "count.own", "mean.own"]:
         found = moment_of(results, column)
@@ -148,7 +150,7 @@ def test_the_moment_of_every_metric_agrees_with_the_report(name):
             p = report["publications"][found["publication"] - 1]
             assert found["node"] in set(p["expected"]) - set(p["delivered"])
             continue
-        expected = expected_moment(report, [e.model_dump() for e in run.scenario.events], column)
+        expected = expected_moment(report, [e.model_dump() for e in run.scenario.events], column, causes)
         assert expected is not None, f"{column} needs a reading"
         assert {key: found[key] for key in expected} == pytest.approx(expected), column
         if found["publication"] and found["healed"] is None:
