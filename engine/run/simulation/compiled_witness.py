@@ -46,9 +46,9 @@ class CompiledWitness(Witness):
         super().collect()
         self._note_losses()
         trails, outcomes, lists = evidence.trails, evidence.outcomes, self.simulation.sim.stack.lists
-        sizes = {kind: sum(name != lists[kind] for name in names) for kind, names in self._scopes.items()}
+        sizes = {kind: sum(name != lists[kind] for name in names) for kind, names in self.scopes.items()}
         # The notes are collected before a node is added, so the number of nodes is that at the time of their frames.
-        divisors = dict.fromkeys(self._with_routers, self.simulation.sim.n)
+        divisors = dict.fromkeys(self.with_routers, self.simulation.sim.n)
         scope, divisor = list[int](), 1
         frames, ends = Notes.take(net, trails)
         for number, code, seq, t, v, other, a, b in frames:

@@ -45,8 +45,8 @@ class Witness:
             ("queue", "store")
         )
         self.kinds = simulation.deliveries.kinds  # of the messages that carry publications
-        self._scopes = {k: scope_fields(spec.messages[k]) for k in self.kinds}
-        self._with_routers = {k for k in self.kinds if spec.messages[k].with_routers}
+        self.scopes = {k: scope_fields(spec.messages[k]) for k in self.kinds}
+        self.with_routers = {k for k in self.kinds if spec.messages[k].with_routers}
         self._surveyed = b"", b""  # the links and the fields of the latest survey, to notice changes
         self._links: tuple[list[int], list[tuple[int, int, int, int]]] = [], []
         self._looked_s = -inf
@@ -73,12 +73,12 @@ class Witness:
         return len(frames) < noted_sends(self.simulation.sim.n)
 
     def sent(self, seq: int, v: int, to: int, kind: int, m: Any) -> None:
-        if (names := self._scopes.get(kind)) is None:
+        if (names := self.scopes.get(kind)) is None:
             return
         evidence, now = self.evidence, self.simulation.sim.now
         values = [getattr(m, name) for name in names if seq != NONE]
         scope = values[0] if values and isinstance(values[0], tuple) else values
-        if kind in self._with_routers:
+        if kind in self.with_routers:
             scope = [target // self.simulation.sim.n for target in scope]
         outcomes: list[Outcome] = [(now, to, DEAD_LINK)] if seq == NONE else []
         frame: Frame = seq, now, v, to, kind, scope, outcomes
@@ -91,7 +91,7 @@ class Witness:
         evidence, now = self.evidence, self.simulation.sim.now
         if (known := evidence.outcomes.get(seq)) and self._has_room(known[1]):
             known[0].extend([(now, w, NONE) for w, _ in receivers])
-        if receivers and kind in self._scopes and now > self.next_moment_s:
+        if receivers and kind in self.scopes and now > self.next_moment_s:
             self.take_moment()
 
     def dropped(self, seq: int, kind: int, w: int, reason: int) -> None:
