@@ -218,7 +218,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old_net.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
-    net.messages_by[:], net.by_kind[:] = other.messages_by, other.by_kind
+    net.messages_by[:], net.by_kind.flat = other.messages_by, other.by_kind
     net.sent_by[:] = other.sent_by
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
