@@ -197,7 +197,7 @@ class SweepSummary(BaseModel):
     reach_warning: str | None = Field(
         default=None, description="the compared values that reach clearly fewer subscribers than their rivals"
     )
-    has_approximate_optima: bool = Field(default=False, json_schema_extra={"x-optional": True})
+    has_approximate_optima: bool | None = if_set("only if some optimum is just an upper bound")
     incomparable: list[SweepIncomparable] = Field(default=[], json_schema_extra={"x-optional": True})
     automatic: AutomaticRanges = Field(default={}, json_schema_extra={"x-optional": True})
     points: list[SweepPoint] = []

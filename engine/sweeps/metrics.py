@@ -52,10 +52,9 @@ def measured(names: Sequence[str], *, routes: bool = False) -> tuple[list[str], 
 
 def spelt_out(names: Iterable[str]) -> tuple[str, ...]:
     """Return the metrics for the names in a document. An optimum comes with the count that tells whether it is exact."""
-    groups = (
-        (name, "approximate_optima") if name in METRICS_OF_OPTIMA else FAMILIES.get(name, (name,))
-        for name in names
-    )
+    names = list(names)
+    count = () if "approximate_optima" in names else ("approximate_optima",)
+    groups = ((name, *count) if name in METRICS_OF_OPTIMA else FAMILIES.get(name, (name,)) for name in names)
     return tuple(dict.fromkeys(name for group in groups for name in group))
 
 

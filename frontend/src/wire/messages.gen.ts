@@ -3429,7 +3429,8 @@ export interface SweepSummary {
   warnings: SweepWarning[];
   /** the compared values that reach clearly fewer subscribers than their rivals */
   reach_warning: string | null;
-  has_approximate_optima?: boolean;
+  /** only if some optimum is just an upper bound */
+  has_approximate_optima?: boolean | null;
   incomparable?: SweepIncomparable[];
   /** by path: the only automatic value, the ends of a range of numbers, or several other values */
   automatic?: Record<string, unknown[]>;

@@ -538,7 +538,7 @@ export const SHAPES = {
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 
-  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "has_approximate_optima": {"any": ["undefined", "boolean"]}, "incomparable": {"any": ["undefined", {"list": "SweepIncomparable"}]}, "automatic": {"any": ["undefined", {"map": {"list": "unknown"}}]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "has_approximate_optima": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "incomparable": {"any": ["undefined", {"list": "SweepIncomparable"}]}, "automatic": {"any": ["undefined", {"map": {"list": "unknown"}}]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 
