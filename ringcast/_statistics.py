@@ -65,6 +65,7 @@ def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
         present = rows[[name for name in names if name in rows]].astype(object)
         yield {name: column.tolist() for name, column in present.where(present.notna(), None).items()}
 
+    goal = sweep.by_paths(goal)
     answer, names = decide(sweep, goal, read), axis_columns(sweep)
     records = [
         {

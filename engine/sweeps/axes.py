@@ -43,6 +43,9 @@ class Steps(Part):
     """
 
     path: Path
+    name: Annotated[str, Text(100, 1)] | None = Field(
+        default=None, description="the name of its column in the results; by default the path"
+    )
     values: tuple[JsonValue, ...] | None = Field(default=None, min_length=1, max_length=MAX_VALUES)
     labels: tuple[Label, ...] | None = Field(default=None, description="names for the values, in their order")
     start: Bound | None = Field(default=None, alias="from")
@@ -60,7 +63,7 @@ class Steps(Part):
         range_fields = [self.start, self.to, self.step, self.count]
         if self.times is not None:
             if self.values or self.labels or self.scale != "linear" or range_fields != [None] * 4:
-                raise invalid("`times` beside values or a range", "only `path` and `times`")
+                raise invalid("`times` beside values or a range", "only `path`, `name` and `times`")
             return self
         if self.values is not None:
             if any(part is not None for part in range_fields) or self.scale != "linear":

@@ -22,6 +22,7 @@ from engine.scenario.spelling import respelt
 from engine.scenario.true_coordinates import with_relative_moves
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
+from engine.sweeps.columns import check_axis_names
 from engine.sweeps.goal import MetricName, SweepGoal
 from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
@@ -44,7 +45,9 @@ class SweepDocument(Part):
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
         default=1, description="the seed of each point's first run"
     )
-    compare: Path | None = Field(default=None, description="the axis whose values are compared in pairs")
+    compare: Path | None = Field(
+        default=None, description="the name or path of the axis whose values are compared in pairs"
+    )
     metrics: tuple[MetricName, ...] = Field(
         default=(),
         max_length=MOST_METRICS,
@@ -88,7 +91,10 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
         metrics.spelt_out(measured),
         document.goal,
     )
+    if sweep.compare is not None:  # a stored document has the path, so that the axis can be renamed
+        sweep = replace(sweep, plain=sweep.plain | {"compare": sweep.path_of(sweep.compare)})
     if not checked:
+        check_axis_names(sweep)
         _check(sweep, document)
     if not document.metrics:
         names = metrics.default_metrics(sweep.protocols, routes=sweep.method == "routes")
@@ -97,8 +103,12 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
             names.insert(0, "delivery_of_published")
         sweep = replace(sweep, metrics=tuple(names))
     if sweep.goal is not None:
-        sweep = _with_metrics_of(sweep.goal, sweep, checked=checked)
-    return sweep if checked else _with_plugins(sweep)
+        goal = sweep.by_paths(sweep.goal)
+        sweep = _with_metrics_of(goal, replace(sweep, goal=goal), checked=checked)
+    if checked:
+        return sweep
+    check_axis_names(sweep)  # again, because the defaults and the goal have added metrics
+    return _with_plugins(sweep)
 
 
 def _with_metrics_of(goal: SweepGoal, sweep: Sweep, *, checked: bool) -> Sweep:
@@ -158,7 +168,7 @@ def _with_plugins(sweep: Sweep) -> Sweep:
 def _check(sweep: Sweep, document: SweepDocument) -> None:
     """Check the sweep's compared axis, axis values, method and metrics. Raises: ScenarioError"""
     if document.compare is not None and sweep.compared is None:
-        paths = [c.path for c in sweep.columns]
+        paths = [c.steps.name or c.path for c in sweep.columns]
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
     checks.check(sweep)
     check_axes_are_used(sweep)

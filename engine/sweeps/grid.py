@@ -124,6 +124,14 @@ class Sweep:
         """The type of each axis's column in the result rows, by axis path."""
         return {c.path: c.cell_type for c in self.columns}
 
+    def path_of(self, axis: str) -> str:
+        """Return the path of the axis with this name. A path, or any other text, is returned as it is."""
+        return next((c.path for c in self.columns if c.steps.name == axis), axis)
+
+    def by_paths(self, goal: SweepGoal) -> SweepGoal:
+        """Return the goal with paths instead of the names of axes, which may change without affecting it."""
+        return goal.model_copy(update={"choose": tuple(map(self.path_of, goal.choose))})
+
     @property
     def labels(self) -> dict[str, tuple[str, ...]]:
         """The labels of the values, by axis path, for the axes that have labels."""

@@ -178,9 +178,11 @@ def document(file: str) -> Document:
     if file == ROOT:
         # The failing node depends on the protocol, so a "zip" axis varies both together.
         failing_nodes = [[LEADERS[p["name"]]] if p["name"] in LEADERS else CENTRE for p in values]
-        axes = [{"zip": [*axes, {"path": "events.0.nodes", "values": failing_nodes}]}]
+        axes = [
+            {"zip": [*axes, {"path": "events.0.nodes", "name": "failing_nodes", "values": failing_nodes}]}
+        ]
     if file == RATES:
-        axes.append({"path": "workload.rate_per_s", "values": list(RATES_PER_S)})
+        axes.append({"path": "workload.rate_per_s", "name": "rate_per_s", "values": list(RATES_PER_S)})
     return {
         "version": 1,
         "name": setting.name,

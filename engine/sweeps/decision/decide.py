@@ -22,6 +22,7 @@ Read = Callable[[list[str]], Iterable[Mapping[str, Sequence[Any]]]]
 
 def decide(sweep: Sweep, goal: SweepGoal, read: Read) -> Decision:
     """Return the verdict for each cell of the sweep. Raises: ScenarioError if the sweep cannot answer this goal."""
+    goal = sweep.by_paths(goal)
     check_goal(sweep, goal)
     evidence, layout = Evidence(sweep, goal), Layout(sweep, goal)
     for columns in read(evidence.columns):

@@ -7,22 +7,24 @@ export type Value = number | string | boolean | null | string[] | Record<string,
 export const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-export interface ListAxis {
+interface Field {
   path: string
+  /** The name of its column in the results. */
+  name?: string
+}
+export interface ListAxis extends Field {
   values: Value[]
   /** Names of the values, in their order. */
   labels?: string[]
 }
-export interface StepAxis {
-  path: string
+export interface StepAxis extends Field {
   from: number
   to: number
   /** The summand; on a logarithmic scale the factor. */
   step: number
   scale?: 'linear' | 'log'
 }
-export interface CountAxis {
-  path: string
+export interface CountAxis extends Field {
   from: number
   to: number
   count: number
@@ -30,8 +32,7 @@ export interface CountAxis {
 }
 export type PlainAxis = ListAxis | StepAxis | CountAxis
 /** A member of a zip whose values are multiples of the first member's values. */
-export interface Multiple {
-  path: string
+export interface Multiple extends Field {
   times: number
 }
 /** Axes that change together: first values, second values, … */
@@ -79,6 +80,15 @@ export const pathOf = (axis: Axis): string => membersOf(axis)[0]?.path ?? ''
 
 export const pathsOf = (axes: readonly Axis[]): string[] =>
   axes.flatMap((axis) => membersOf(axis).map(({ path }) => path))
+
+/** Returns an axis that the form has rewritten, with the names that its fields had in `old`. */
+export function withNames(axis: Axis, old: Axis): Axis {
+  const named = <T extends Field>(member: T): T => {
+    const name = membersOf(old).find(({ path }) => path === member.path)?.name
+    return name === undefined ? member : { ...member, name }
+  }
+  return isZip(axis) ? { zip: axis.zip.map(named) } : named(axis)
+}
 
 /** Tolerates rounding: 0 … 0.3 step 0.05 has seven values. */
 const SLACK = 1e-9
@@ -217,7 +227,7 @@ function asGoal(value: unknown): SweepGoal {
   } = isObject(value) ? value : ({} as Record<string, unknown>)
   if (!isText(minimise ?? maximise)) throw new Error('goal needs a metric to minimise or to maximise')
   if (!Array.isArray(choose) || !choose.every(isText))
-    throw new Error('goal.choose must be a list of the paths of axes')
+    throw new Error('goal.choose must be a list of the names or paths of axes')
   if (!Array.isArray(bounds) || !bounds.every((bound) => isText(valueAt(bound, 'metric'))))
     throw new Error(
       'goal.bounds must be a list of {"metric": …, "at_least": …} or {"metric": …, "at_most": …}',
@@ -235,6 +245,10 @@ export function asSweep(value: unknown): SweepDocument {
   const axes: unknown = given.axes ?? []
   if (!Array.isArray(axes) || !axes.every(isAxis))
     throw new Error('axes must be a list of {"path": …, "values": […]}, ranges, and {"zip": […]}')
+  // The web UI identifies axes by their paths, as stored documents do.
+  const toPath = (key: string): string =>
+    axes.flatMap(membersOf).find(({ name }) => name === key)?.path ?? key
+  const goal = given.goal && asGoal(given.goal)
   return {
     ...given,
     version: 1,
@@ -244,7 +258,8 @@ export function asSweep(value: unknown): SweepDocument {
     repetitions: typeof given.repetitions === 'number' ? given.repetitions : 1,
     first_seed: typeof given.first_seed === 'number' ? given.first_seed : 1,
     metrics: Array.isArray(given.metrics) ? given.metrics : [],
-    ...(given.goal && { goal: asGoal(given.goal) }),
+    ...(given.compare && { compare: toPath(given.compare) }),
+    ...(goal && { goal: { ...goal, choose: goal.choose.map(toPath) } }),
   }
 }
 

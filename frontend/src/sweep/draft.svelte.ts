@@ -10,7 +10,17 @@ import type { Ranges } from './automatic'
 import { BaseScenario } from './baseScenario.svelte'
 import { canonicalJson, isSameValue } from './compositeAxes'
 import { CONDITIONS, conditionPath } from './conditions'
-import { isZip, lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
+import {
+  isZip,
+  lengthOf,
+  pathOf,
+  pathsOf,
+  runsOf,
+  valueAt,
+  withChanges,
+  withNames,
+  withOnly,
+} from './document'
 import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
 import { goalAlong } from './draftGoal'
 import { DraftText } from './draftText.svelte'
@@ -341,7 +351,7 @@ export class Draft {
     if (field && !this.has(axis.path)) this.add(inProportion(axis, field), field)
     else
       this.axes = this.axes.map((old) =>
-        this.editable(old)?.path === axis.path ? withFirst(old, axis, field) : old,
+        this.editable(old)?.path === axis.path ? withNames(withFirst(old, axis, field), old) : old,
       )
     delete this.errors[axis.path]
   }
@@ -350,7 +360,10 @@ export class Draft {
   multiply(path: string, times: number): void {
     this.axes = this.axes.map((axis) =>
       isZip(axis)
-        ? { zip: axis.zip.map((member) => (member.path === path ? { path, times } : member)) }
+        ? withNames(
+            { zip: axis.zip.map((member) => (member.path === path ? { path, times } : member)) },
+            axis,
+          )
         : axis,
     )
   }
@@ -360,7 +373,7 @@ export class Draft {
     const path = pathOf(whole)
     this.narrowed = { ...this.narrowed, [path]: { whole, kept } }
     this.axes = this.axes.map((old) =>
-      pathOf(old) !== path ? old : kept.every(Boolean) ? whole : withOnly(whole, kept),
+      pathOf(old) !== path ? old : kept.every(Boolean) ? whole : withNames(withOnly(whole, kept), whole),
     )
   }
 

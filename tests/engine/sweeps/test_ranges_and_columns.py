@@ -11,7 +11,7 @@ from engine.scenario.scenario import Scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.axes import Steps, column
 from engine.sweeps.columns import axis_columns
-from engine.sweeps.rows import row_columns
+from engine.sweeps.rows import Rows, row_columns
 from spark_batch.spark.statistics import POINT_COLUMNS
 from tests.engine.sweeps.test_sweeps import BASE, sweep
 
@@ -58,6 +58,29 @@ def test_an_axis_gets_a_prefix_if_its_name_is_taken_in_any_letter_case():
             assert axis_columns(unchecked({"path": path, "values": [1]})) == {path: f"axis.{path}"}
     found = unchecked(*({"path": path, "values": [1]} for path in ("x.ab", "x.Ab", "x.AB")))
     assert list(row_columns(found))[3:6] == ["x.ab", "axis.x.Ab", "axis.axis.x.AB"]
+
+
+LOSS = {"path": "radio.loss", "name": "loss", "values": [0, 0.5]}
+
+
+def test_the_name_of_an_axis_is_its_column_and_can_stand_for_its_path():
+    goal = {"minimise": "bytes", "choose": ["loss"]}
+    named = sweep(LOSS, compare="loss", goal=goal)
+    assert Rows(named).of(named.runs - 1, {})["loss"] == 0.5
+    assert "radio.loss" not in row_columns(named)
+    assert named == sweep(LOSS, compare="radio.loss", goal=goal | {"choose": ["radio.loss"]})
+
+
+@pytest.mark.parametrize("name", ["a.b", "a`b", "a b", "*", "1st", "Loss", "Seed", "delivery_ratio", "cause"])
+def test_a_name_that_spark_would_confuse_or_could_not_select_is_refused(name):
+    with pytest.raises(ScenarioError, match=r"axes\[0\]\.zip\[0\]\.name"):
+        sweep({"zip": [{"path": "topology.n", "name": name, "values": [9]}]}, LOSS)
+
+
+def test_no_axis_can_have_the_name_of_a_statistic():
+    for name in (*exports.STATISTICS, *exports.RUNS, *(f"p{k}" for k in exports.PERCENTILES), "metric", "b"):
+        with pytest.raises(ScenarioError, match="a column of the results has this name"):
+            sweep(LOSS | {"name": name})
 
 
 def multiples(first, times, path="protocol.params.forget_s"):

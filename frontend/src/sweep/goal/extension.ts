@@ -1,6 +1,15 @@
 /** Extends an axis beyond the end at which the best choice lies. */
 import type { DecisionEdge } from '../../wire/messages.gen'
-import { isZip, membersOf, pathOf, plainAxes, valuesOf, type Axis, type ZipAxis } from '../document'
+import {
+  isZip,
+  membersOf,
+  pathOf,
+  plainAxes,
+  valuesOf,
+  type Axis,
+  type ZipAxis,
+  withNames,
+} from '../document'
 
 export interface Extension {
   axes: Axis[]
@@ -57,7 +66,7 @@ export function extended(
   if (!members.every((member) => member !== null)) return null
   const [head] = plainAxes({ zip: members })
   return {
-    axes: axes.with(axes.indexOf(axis), isZip(axis) ? { zip: members } : head!),
+    axes: axes.with(axes.indexOf(axis), withNames(isZip(axis) ? { zip: members } : head!, axis)),
     value: Number(valuesOf(head!)[at]),
   }
 }
