@@ -22,7 +22,7 @@ def test_a_dry_run_prints_an_estimate_and_writes_no_files(tmp_path: Path) -> Non
     )
     assert result.returncode == 0
     assert "points       8\nruns         48\n" in result.stdout
-    assert "mean_degree int64" in result.stdout
+    assert "topology.mean_degree int64" in result.stdout
     assert not (tmp_path / "out").exists()
 
 
