@@ -5,30 +5,23 @@ Each measurement runs a whole command in a new process. With `--against`, anothe
 
 import argparse
 import asyncio
-import json
-import os
 import re
 import ssl
 import subprocess
-import sys
-import threading
 import time
-import tomllib
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from tempfile import TemporaryDirectory, mkdtemp
-from typing import Any, NamedTuple
-
-import psutil
+from tempfile import TemporaryDirectory
 
 from backend.system.extras import require
 from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
+from ringcast.research.bench import edit_loop
 from ringcast.research.bench.browser import Browser
 from ringcast.research.bench.harness import add_write_option, machine_and_table
 from ringcast.research.bench.report import publish, three_digits
+from ringcast.research.bench.versions import POLL_S, Took, Version, entry_point_of
 
 RUN = {
     "version": 1,
@@ -36,117 +29,38 @@ RUN = {
     "protocol": {"name": "psvr"},
     "workload": {"publishers": 4, "subscribers": 10, "rate_per_s": 0.1, "start_s": 40},
 }
-SWEEP = {
-    "version": 1,
-    "base": {
-        "version": 1,
-        "topology": {"kind": "geometric", "n": 36, "mean_degree": 6},
-        "protocol": {"name": "psvr"},
-        "duration_s": 120,
-        "workload": {"publishers": 4, "subscribers": 8, "start_s": 60},
-    },
-    "axes": [{"path": "radio.loss", "values": [0, 0.05, 0.1, 0.2]}],
-    "repetitions": 25,
-}
+SWEEP = edit_loop.sweep_of(["psvr", "shen"], seeds=5)
+SWEEP_SCRIPT = "import json, sys, ringcast; ringcast.sweep(json.load(sys.stdin)).count()"
 DURATIONS_S = (60, 600)
 COMPILED = ("flooding", "psvr", "mft", "spine")
 CHOOSING_S = 20.0
 """How long a user looks at the form of a sweep before the click."""
-POLL_S = 0.1
 
 
-class Took(NamedTuple):
-    """A measured wall-clock time, and the CPU time of all processes involved, which is None where it is meaningless."""
-
-    wall_s: float
-    cpu_s: float | None
-
-
-class Version:
-    """The sources of a version of Ringcast and its entry point, with a cache of its own in the folder `scratch`."""
-
-    def __init__(self, sources: Path, entry_point: str, scratch: str) -> None:
-        self.sources, self.scratch, self.cache = sources, scratch, mkdtemp(dir=scratch)
-        module, _, function = entry_point.partition(":")
-        self.launcher = f"import sys; from {module} import {function}; sys.exit({function}())"
-
-    def _start(self, words: tuple[str, ...], cold: bool, **options: Any) -> subprocess.Popen[bytes]:
-        """Start a `ringcast` command of this version. With `cold`, its cache of compiled code is empty."""
-        env = {
-            **os.environ,
-            "PYTHONPATH": str(self.sources),
-            "RINGCAST_CACHE": mkdtemp(dir=self.scratch) if cold else self.cache,
-            "RINGCAST_DATA": mkdtemp(dir=self.scratch),
-            "RINGCAST_COMPILE_AHEAD": "0",
-        }
-        return subprocess.Popen([sys.executable, "-P", "-c", self.launcher, *words], env=env, **options)
-
-    def command(self, *words: str, document: object = None, cold: bool = False) -> Took:
-        """Time the `ringcast` command `words`, which reads `document` from standard input. Raises ScenarioError.
-
-        With `cold`, the cache of compiled code is empty.
-        """
-        polled_cpu_s: dict[int, float] = {}
-        before, begin, ended = os.times(), time.perf_counter(), threading.Event()
-        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.DEVNULL, "stderr": subprocess.PIPE}
-        with self._start(words, cold, **pipes) as process:
-            threading.Thread(target=_watch, args=(process.pid, polled_cpu_s, ended), daemon=True).start()
-            errors = process.communicate(json.dumps(document).encode())[1].decode(errors="replace")
-        wall_s, after = time.perf_counter() - begin, os.times()
-        ended.set()
-        if process.returncode:
-            raise ScenarioError("command", " ".join(words), "a command that works", errors.strip()[-300:])
-        # The system counts only child processes that were waited for, and polling misses the last moments of each
-        # process. Both values are therefore lower bounds of the CPU time, and the larger value counts.
-        children_cpu_s = (
-            after.children_user + after.children_system - before.children_user - before.children_system
-        )
-        return Took(wall_s, max(children_cpu_s, sum(list(polled_cpu_s.values()))))
-
-    def run(self, duration_s: float, engine: str, cold: bool = False) -> Took:
-        """Time `ringcast run` for `duration_s` virtual seconds. With `cold`, the cache of compiled code is empty."""
-        return self.command(
-            "run", "-", "--engine", engine, document=RUN | {"duration_s": duration_s}, cold=cold
-        )
-
-    def sweep(self) -> Took:
-        """Time `ringcast sweep`."""
-        out = str(Path(mkdtemp(dir=self.scratch), "sweep"))
-        return self.command("sweep", "-", "--out", out, "--master", "local[2]", document=SWEEP)
-
-    def first_dots(self) -> Took:
-        """Start a server, and measure the time from the click that starts a sweep to the sweep's first finished runs."""
-        with self._start(("serve", "--port", "0"), False, stdout=subprocess.PIPE) as server:
-            try:
-                assert server.stdout is not None
-                url_match = re.search(r"http://\S+/", server.stdout.readline().decode())
-                assert url_match is not None, "the server did not start"
-                return asyncio.run(_click(Browser(url_match[0], ssl.create_default_context())))
-            finally:
-                server.terminate()
+def _run(version: Version, duration_s: float, engine: str, cold: bool = False) -> Took:
+    """Time `ringcast run` for `duration_s` virtual seconds. With `cold`, the cache of compiled code is empty."""
+    return version.command(
+        "run", "-", "--engine", engine, document=RUN | {"duration_s": duration_s}, cold=cold
+    )
 
 
-def _entry_point(clone: Path) -> str:
-    """Return the function that a clone declares as its command, as `module:function`. Raises: ScenarioError"""
-    try:
-        return str(
-            tomllib.loads((clone / "pyproject.toml").read_text("utf-8"))["project"]["scripts"]["ringcast"]
-        )
-    except OSError, ValueError, KeyError:
-        raise ScenarioError(
-            "--against", str(clone), "a clone of Ringcast", "no sources in this folder"
-        ) from None
+def _sweep(version: Version) -> Took:
+    """Time `ringcast sweep`."""
+    return version.command(
+        "sweep", "-", "--out", str(version.new_folder()), "--master", "local[2]", document=SWEEP
+    )
 
 
-def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
-    """Record the CPU time of a process and its descendants in `cpu_s` until `ended` is set.
-
-    Polling is needed because the system does not add up the time of child processes that nobody waits for.
-    """
-    while not ended.wait(POLL_S):
-        with suppress(psutil.Error):
-            for process in (root := psutil.Process(pid), *root.children(recursive=True)):
-                cpu_s[process.pid] = sum(process.cpu_times()[:2])
+def _first_dots(version: Version) -> Took:
+    """Start a server, and measure the time from the click that starts a sweep to the sweep's first finished runs."""
+    with version.start("serve", "--port", "0", stdout=subprocess.PIPE) as server:
+        try:
+            assert server.stdout is not None
+            url_match = re.search(r"http://\S+/", server.stdout.readline().decode())
+            assert url_match is not None, "the server did not start"
+            return asyncio.run(_click(Browser(url_match[0], ssl.create_default_context())))
+        finally:
+            server.terminate()
 
 
 async def _click(browser: Browser) -> Took:
@@ -170,13 +84,13 @@ Case = tuple[str, Callable[[Version], Took]]
 def _start_cases() -> Iterator[Case]:
     """Yield the cases that time the start of a command."""
     yield "`ringcast --help`", lambda version: version.command("--help")
-    yield "fixed cost of a compiled run", lambda version: version.run(0.001, "compiled")
+    yield "fixed cost of a compiled run", lambda version: _run(version, 0.001, "compiled")
 
 
 def _auto_cases() -> Iterator[Case]:
     """Yield the cases that compare the engine `auto` with the two fixed engines, with a cold and a warm cache."""
     for duration_s in DURATIONS_S:
-        run = partial(Version.run, duration_s=duration_s)
+        run = partial(_run, duration_s=duration_s)
         yield f"{duration_s} s, interpreted", partial(run, engine="interpreted")
         for cache in ("cold", "warm"):
             for engine in ("compiled", "auto"):
@@ -190,8 +104,18 @@ def _compile_case(name: str) -> Case:
 
 def _sweep_cases() -> Iterator[Case]:
     """Yield the cases that time a sweep on the command line and on a server."""
-    yield "sweep of 100 runs", Version.sweep
-    yield "from the click to the first dots", Version.first_dots
+    yield "sweep of 20 runs", _sweep
+    yield (
+        "the same with `ringcast.sweep`",
+        lambda version: version.command(script=SWEEP_SCRIPT, document=SWEEP),
+    )
+    yield "from the click to the first dots", _first_dots
+
+
+def _loop_cases() -> Iterator[Case]:
+    """Yield the cases that time the way from an edit of a protocol to the verdict of a sweep."""
+    yield "from an edit to the verdict", edit_loop.on_the_command_line
+    yield "the same in an open Spark session", edit_loop.in_a_session
 
 
 PARTS: dict[str, Callable[[], Iterator[Case]]] = {
@@ -199,6 +123,7 @@ PARTS: dict[str, Callable[[], Iterator[Case]]] = {
     "auto": _auto_cases,
     "compile": lambda: map(_compile_case, COMPILED),
     "sweep": _sweep_cases,
+    "loop": _loop_cases,
 }
 
 
@@ -209,7 +134,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         choices=PARTS,
         default=list(PARTS),
-        help="measure only start-up, the engine auto, compiling or a sweep (default: all, in about five minutes)",
+        help="measure only these parts; `loop` goes from an edit to a verdict (default: all, in about ten minutes)",
     )
     parser.add_argument(
         "--against",
@@ -236,15 +161,17 @@ def measure(args: argparse.Namespace) -> int:
     # The first version is this source tree, which has no pyproject.toml if it is installed.
     sources = [(Path(__file__).parents[3], "ringcast.cli:main")]
     if args.against is not None:
-        sources.append((args.against.resolve(), _entry_point(args.against)))
-    if "sweep" in args.only:
+        sources.append((args.against.resolve(), entry_point_of(args.against)))
+    if {"sweep", "loop"} & set(args.only):
         require("spark", "bench waits")
     rows = []
     with TemporaryDirectory(ignore_cleanup_errors=True) as scratch:
         versions = [Version(*source, scratch) for source in sources]
         show_progress("compiling ")
         for version in versions:  # fills its cache; timing the compiler needs only Python's bytecode cache
-            version.run(0.001, "interpreted" if args.only == ["compile"] else "compiled")
+            _run(version, 0.001, "interpreted" if args.only == ["compile"] else "compiled")
+            if "sweep" in args.only:
+                _sweep(version)  # also the first start of Java fills a cache
         for name, case in (case for part in args.only for case in PARTS[part]()):
             show_progress(f"{name} ")
             repetitions = [[case(version) for version in versions] for _ in range(args.repeat)]
