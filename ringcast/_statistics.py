@@ -79,6 +79,7 @@ def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
             "choices": [answer.choices[k].label for k in cell.contenders],
             "reason": cell.reason,
             "notes": [*cell.notes, *(edge.note for edge in cell.edges)],
+            "provisional": answer.provisional is not None,
         }
         for cell in answer.cells
     ]

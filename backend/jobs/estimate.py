@@ -94,10 +94,8 @@ def _warnings(
     `interpreted` lists the protocols that cannot be compiled.
     """
     warnings = []
-    if failed := sum(sample.seconds is None for sample in samples):
-        warnings.append(
-            f"{failed} of {len(samples)} trial runs failed. The rows of failed runs will show why."
-        )
+    if errors := [sample.error for sample in samples if sample.seconds is None]:
+        warnings.append(f"{len(errors)} of {len(samples)} trial runs failed: {errors[0].removesuffix('.')}.")
     if interpreted:
         warnings.append(
             f"The sweep uses the slow interpreted engine, because {', '.join(interpreted)} cannot be compiled."

@@ -18,7 +18,7 @@ from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
-from engine.sweeps.goal import SweepGoal, load_goal
+from engine.sweeps.goal import SweepGoal, load_goal, with_goal
 from engine.sweeps.growth import growth
 from engine.sweeps.public import public_sweep
 from engine.sweeps.stored_goal import keep_goal, read_goal
@@ -247,4 +247,4 @@ def _check_summary(path: Path, digest: str) -> None:
 def read_document(root: Path, id: str, own_goal: str | None = None) -> bytes:
     """The sweep document with the goal that `goal_of` gives, without any origin that an earlier version has stored."""
     document, goal = json.loads((root / id / "sweep.json").read_bytes()), goal_of(root, id, own_goal)
-    return dump(public_sweep(document) | ({"goal": goal.plain} if goal else {}))
+    return dump(with_goal(public_sweep(document), goal))

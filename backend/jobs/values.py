@@ -9,9 +9,10 @@ from backend.jobs.schemas import SweepAutomatic, SweepValues
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.run.setup.checks import checked
+from engine.scenario.automatic.rivals import RATE
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
-from engine.sweeps.checks import sampled_points
+from engine.sweeps.checks import sampled_points, sampled_rates
 from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.unused_axes import unused_in
 
@@ -30,7 +31,11 @@ def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutoma
         except ScenarioError:  # the estimate reports it
             continue
         check_nodes(scenario, settings)
-    return SweepAutomatic(values=foreseen_values(sweep), ignored=unused_in(sweep))
+    values = foreseen_values(sweep)
+    # Such a sweep must write one rate for all its runs, and the lowest suits them all.
+    if len(rates := sampled_rates(sweep)) > 1:
+        values[RATE] = [min(rates)]
+    return SweepAutomatic(values=values, ignored=unused_in(sweep))
 
 
 def try_values(document: Mapping[str, Any], path: str, settings: Settings) -> SweepValues:

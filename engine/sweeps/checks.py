@@ -16,7 +16,7 @@ from engine.run.run import Run
 from engine.run.setup.checks import checked, with_timers
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
-from engine.scenario.automatic.rivals import check_rates
+from engine.scenario.automatic.rivals import automatic_rates, check_rates
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
@@ -115,8 +115,8 @@ def check(sweep: Sweep) -> None:
     _check_rates(sweep)
 
 
-def _check_rates(sweep: Sweep) -> None:
-    """Raise ScenarioError if sampled points would get different automatic rates."""
+def sampled_rates(sweep: Sweep) -> set[float]:
+    """Return the automatic rates of sampled points."""
     points = set()
     for k, axis in enumerate(sweep.axes):
         if axis.changes("radio", "workload", "topology", "clients"):
@@ -131,8 +131,13 @@ def _check_rates(sweep: Sweep) -> None:
             document = sweep.as_written(point * sweep.repetitions)
             if isinstance(workload := document.get("workload"), dict) and workload.get("rate_per_s") is None:
                 rivals.append(load_scenario(document))
+    return automatic_rates(rivals)
+
+
+def _check_rates(sweep: Sweep) -> None:
+    """Raise ScenarioError if sampled points would get different automatic rates."""
     try:
-        check_rates(rivals)
+        check_rates(sampled_rates(sweep))
     except ScenarioError as error:
         raise _in_base(error) from None
 

@@ -23,7 +23,7 @@ from engine.scenario.true_coordinates import with_relative_moves
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.columns import check_axis_names
-from engine.sweeps.goal import MetricName, SweepGoal
+from engine.sweeps.goal import GOAL_SEEDS, MetricName, SweepGoal
 from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import MOST_METRICS
@@ -40,7 +40,8 @@ class SweepDocument(Part):
         default=(), max_length=20, description="the axes; every combination of their values is a point"
     )
     repetitions: Annotated[int, WholeNumber(1, 1_000_000, "seeds")] = Field(
-        default=1, description="runs of every point, with seeds first_seed, first_seed + 1, …"
+        default=1,
+        description=f"runs of every point, with seeds first_seed, first_seed + 1, …; {GOAL_SEEDS} if there is a goal",
     )
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
         default=1, description="the seed of each point's first run"
@@ -70,7 +71,8 @@ class SweepDocument(Part):
 def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, checked: bool = False) -> Sweep:
     """Load a sweep and check that the values on its axes give valid scenarios.
 
-    checked: the document was checked before, so only its size is checked again, and not its values.
+    checked: the document was checked before, so only its size is checked again, and not its values. Such a
+    document has one repetition unless it says otherwise, because the canonical form omits that number.
 
     Raises: ScenarioError naming the path in the sweep document, the value and what is allowed.
     """
@@ -79,6 +81,8 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     tree = plain_tree(data, what)
     if not isinstance(tree, dict):
         raise ScenarioError(what, tree, "an object with version, base, axes, …", "not a sweep document")
+    if tree.get("goal") is not None and not checked:
+        tree = {"repetitions": GOAL_SEEDS} | tree
     # Normalise the spelling of protocol names first, so that equal sweeps get equal documents.
     document = _respelt(_validate(tree))
     axes = build_axes(document.axes)

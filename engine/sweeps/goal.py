@@ -10,6 +10,12 @@ from engine.documents.json_reader import plain_tree
 from engine.documents.validation import load_part
 
 LONGEST_NAME = 100
+GOAL_SEEDS = 30
+"""The default number of seeds of a sweep with a goal. With fewer seeds, a verdict is provisional.
+
+No interval can tell of bad runs that are not in the sample. If one run in eight is bad, 26 % of all samples of ten runs
+have no bad run, but only 2 % of the samples of 30 runs.
+"""
 ONE_SIDED_Z = 1.6448536269514722
 """The 95 % quantile of the normal distribution, for the limits of a share."""
 MetricName = Annotated[str, Text(LONGEST_NAME, 1)]
@@ -72,6 +78,13 @@ class SweepGoal(Part):
     def plain(self) -> dict[str, Any]:
         """The goal as JSON data."""
         return self.model_dump(mode="json")
+
+
+def with_goal(canonical: dict[str, Any], goal: SweepGoal | None) -> dict[str, Any]:
+    """Return a canonical sweep document with the goal. Its seeds are then written, because a goal changes their default."""
+    if goal is None:
+        return canonical
+    return canonical | {"repetitions": canonical.get("repetitions", 1), "goal": goal.plain}
 
 
 def load_goal(data: bytes | str | Mapping[str, Any]) -> SweepGoal:

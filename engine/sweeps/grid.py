@@ -25,7 +25,7 @@ from engine.scenario.automatic_radio import kind_settings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
-from engine.sweeps.goal import SweepGoal
+from engine.sweeps.goal import SweepGoal, with_goal
 from engine.sweeps.shared_times import TIMES, SharedTimes
 from engine.sweeps.versions import is_other_engine
 
@@ -54,7 +54,7 @@ class Sweep:
     @property
     def with_goal(self) -> dict[str, Any]:
         """The canonical document, including the goal."""
-        return self.plain | ({"goal": self.goal.plain} if self.goal else {})
+        return with_goal(self.plain, self.goal)
 
     @property
     def base(self) -> dict[str, Any]:

@@ -58,7 +58,7 @@ class Names:
         name = path.rpartition(".")[2]
         if path.startswith(PARAMETERS_PREFIX):
             for param in (p for spec in self.specs.values() for p in spec.all_params() if p.name == name):
-                return param.title, param.unit
+                return param.title or name, param.unit  # the parameters of a class have no titles
         return _WHOLE_PARTS.get(path) or title_of(name), unit_of(name)
 
     def setting(self, path: str, value: object) -> str:
@@ -131,7 +131,7 @@ class AxisNames:
         """Word numbers on an ordered axis, as in "1 or 2 subscribers" or "a mean degree of 6 to 24"."""
         title = in_sentence(self.title)
         if not self._counts:
-            return f"{'an' if title[0] in 'aeio' else 'a'} {title} of {numbers} {self.unit}".rstrip()
+            return f"{'an' if title.startswith(tuple('aeio')) else 'a'} {title} of {numbers} {self.unit}".rstrip()
         noun = title.removesuffix("s") if numbers == "1" else title
         return f"{numbers} {noun}{' per second' * bool(self.unit)}"
 

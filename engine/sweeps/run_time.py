@@ -38,6 +38,8 @@ class Sample:
     seconds: float | None
     warnings: Sequence[RunWarning] = ()
     """The warnings that the run has at its start."""
+    error: str = ""
+    """Why the run has failed."""
 
 
 def sample_runs(sweep: Sweep, max_s: float, clock: Callable[[], float]) -> list[Sample]:
@@ -77,10 +79,10 @@ def _sample(sweep: Sweep, number: int, max_s: float, clock: Callable[[], float])
             pass
         simulated_at = clock()
         optima_s = 0.0 if METRICS_OF_OPTIMA.isdisjoint(sweep.metrics) else optima_seconds(run)
-    except ScenarioError, ProtocolBug, OutsideSubset:
-        return Sample(method, None)
+    except (ScenarioError, ProtocolBug, OutsideSubset) as error:
+        return Sample(method, None, error=str(error))
     if run.now <= 0.0:
-        return Sample(method, None)
+        return Sample(method, None, error="the simulated time does not advance")
     simulation_s = (simulated_at - set_up_at) * duration_s / run.now / speedup
     if any(name.startswith("missed_by.") for name in sweep.metrics):
         simulation_s *= WITH_CAUSES

@@ -50,7 +50,7 @@ def current_warnings(
 
 def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
     """Return a warning with the titles of the web UI's forms. Without the protocol `spec`, parameters keep their names."""
-    parameter_titles = {p.name: p.title for p in spec.all_params()} if spec else {}
+    parameter_titles = {p.name: p.title or p.name for p in spec.all_params()} if spec else {}
     text = in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)
     return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))
 

@@ -13,14 +13,19 @@ from engine.scenario.scenario import Scenario, Variant
 RATE = "workload.rate_per_s"
 
 
-def check_rates(rivals: Iterable[Scenario], network: Network | None = None) -> None:
-    """Raise ScenarioError if these scenarios would get different automatic rates. `network` has the nodes of them all."""
+def automatic_rates(rivals: Iterable[Scenario], network: Network | None = None) -> set[float]:
+    """Return the automatic rates of these scenarios. `network` has the nodes of them all."""
     rates = set()
     for rival in rivals:
         if rival.workload is not None and written(rival.workload, "rate_per_s") is None:
             build = partial(rival.network, drawn=False) if network is None else lambda: network
             with suppress(ScenarioError):  # this rival's run reports the error
                 rates.add(rate_per_s(rival, build))
+    return rates
+
+
+def check_rates(rates: set[float]) -> None:
+    """Raise ScenarioError if compared runs have several automatic rates."""
     if len(rates) > 1:
         problem = (
             f"missing: the compared runs would publish at different automatic rates, from {min(rates):g} to "
@@ -35,4 +40,4 @@ def check_variants(scenario: Scenario, variants: Iterable[Variant], network: Net
     radios = [variant.radio for variant in variants if variant.radio is not None]
     others = [scenario.model_copy(update={"radio": radio}).with_radio() for radio in radios]
     if others:
-        check_rates([scenario, *others], network)
+        check_rates(automatic_rates([scenario, *others], network))

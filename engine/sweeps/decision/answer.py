@@ -51,6 +51,7 @@ class DecisionResult(BaseModel):
     bounds: list[DecisionBound] = Field(description="in the order of the goal's bounds")
     state: BoundState = Field(description="of all bounds together; missed also if there is an obstacle")
     obstacle: str | None = Field(description="a sentence that says why it cannot win, apart from the bounds")
+    is_starred: bool = Field(description="the obstacle is that it reaches clearly less than a rival")
     is_variant: bool = Field(description="an earlier result of the cell has the same `name`")
 
 
@@ -79,6 +80,7 @@ class DecisionCell(BaseModel):
     reason: str = Field(description="one sentence, without a full stop")
     notes: list[str] = Field(description="sentences that qualify the verdict, apart from `edges`")
     edges: list[DecisionEdge]
+    tolerance: str = Field(description='how close the choices of a tie are, as in "within 5 %"')
     needs_seeds: bool = Field(description="the cell is open, and more seeds may decide it")
     results: list[DecisionResult] = Field(description="of all choices: the contenders, then the best first")
 
@@ -90,6 +92,9 @@ class Decision(BaseModel):
     headline: str = Field(description="one sentence about all cells, without a full stop")
     notes: list[str] = Field(
         description="sentences about all cells, such as the radio and the faults covered"
+    )
+    provisional: str | None = Field(
+        description="a sentence if the sweep has fewer seeds than a goal needs; it is also the first of `notes`"
     )
     is_final: bool = Field(description="all runs have finished; a cell that lacks runs is open")
     axes: list[DecisionAxis]

@@ -35,13 +35,16 @@ def decide(sweep: Sweep, goal: SweepGoal, read: Read) -> Decision:
     else:
         answer = headline(cells, layout) if len(cells) > 1 else reasons[0]
     bounds = "; ".join(wording.bound_text(bound, layout.names) for bound in goal.bounds)
+    provisional = wording.provisional(sweep.repetitions)
     return Decision(
         goal=goal,
         headline=f"{wording.aim(goal, layout.names)}: {answer}",
         notes=[
+            *([provisional] if provisional else []),
             *([f"A winner must have: {bounds}."] if bounds else []),
             *coverage(sweep, evidence.engine),
         ],
+        provisional=provisional,
         is_final=runs == sweep.runs,
         axes=[
             DecisionAxis(path=x.path, title=x.title, unit=x.unit, names=list(map(x.name, range(x.size))))
@@ -68,6 +71,7 @@ def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -
             bounds=x.bounds,
             state=x.state,
             obstacle=wording.obstacle(x, layout, goal),
+            is_starred=x.obstacle == "reach",
             is_variant=first_of_name.setdefault(x.name, x) is not x,
         )
         for x in ruling.ranked
@@ -85,6 +89,7 @@ def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -
         reason=wording.sentence(reason, layout),
         notes=list(wording.notes(ruling, layout, goal)),
         edges=edges.of(best.choice, (x.choice for x in found if x.cost == best.cost)) if has_best else [],
+        tolerance=wording.tolerance(goal, best.mean.value or 0),
         needs_seeds=ruling.verdict == "open" and is_complete,
         results=results,
     )

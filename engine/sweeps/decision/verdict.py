@@ -5,7 +5,8 @@ bound. The leader wins if every rival is more than MARGIN worse, and the interva
 It ties with the remaining rivals if they have met the bounds, and their intervals lie within the MARGIN on both sides.
 Nobody wins if every choice has missed a bound. Anything else is open, because more seeds could change it.
 
-An *obstacle* counts as a missed bound, so that nothing wins by failing or by doing less.
+An *obstacle* counts as a missed bound, so that nothing wins by failing or by doing less. One obstacle is the rule on
+reach, unless the goal itself bounds the deliveries. That rule compares only the choices that are otherwise able to win.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,15 +14,15 @@ from dataclasses import dataclass
 from math import inf
 from typing import Literal, NamedTuple
 
-from engine.run.measure.reach import Standing, recovery_standings, standing_for, standings
+from engine.run.measure.reach import Reach, Standing, recovery_standings, standing_for, standings
 from engine.sweeps.decision.answer import BoundState, DecisionBound, DecisionEstimate, Verdict
 from engine.sweeps.decision.estimates import judged, lacks_runs, mean_of
 from engine.sweeps.decision.evidence import Evidence, Sample
-from engine.sweeps.goal import SweepGoal
+from engine.sweeps.goal import GoalBound, SweepGoal
 from engine.sweeps.metrics import declaration
 
 MARGIN = 0.05
-"""Differences up to this share of the leader's mean do not matter."""
+"""Differences up to this share of the leader's mean, or of its losses (`Metric.by_losses`), do not matter."""
 
 Obstacle = Literal["failed", "delivers-nothing", "no-value", "settings", "reach"]
 
@@ -36,17 +37,21 @@ class Candidate:
     sample: Sample
     mean: DecisionEstimate
     bounds: list[DecisionBound]
-    standing: Standing
+    reach: Reach
     obstacle: Obstacle | None
     cost: float
     """The mean with the sign that makes less better; infinite if there is no mean."""
+    standing: Standing | None = None
+    """None if the choice is out before the rule on reach applies."""
+    may_be_barred: bool = False
+    """Whether its reach is too low only beside choices that may yet miss a bound."""
 
     @property
     def state(self) -> BoundState:
         states = {bound.state for bound in self.bounds}
         if self.obstacle or "missed" in states:
             return "missed"
-        return "unclear" if "unclear" in states or self.mean.value is None else "met"
+        return "unclear" if "unclear" in states or self.mean.value is None or self.may_be_barred else "met"
 
 
 class Ruling(NamedTuple):
@@ -60,26 +65,45 @@ class Ruling(NamedTuple):
 
 def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) -> list[Candidate]:
     """Return the candidates of a cell, given the point and the name of each choice."""
-    goal, reaches = evidence.goal, [evidence.reaches.of(point) for point in points]
-    bars = declaration(goal.metric).barred_by
-    usual, of_recovery = standings(reaches), recovery_standings(reaches) if "connectivity" in bars else None
-    found = []
+    goal, found = evidence.goal, []
     for k, (point, name) in enumerate(zip(points, names, strict=True)):
-        sample = evidence.samples[point]
+        sample, reach = evidence.samples[point], evidence.reaches.of(point)
         mean = mean_of(sample.values[goal.metric].values())
-        standing = standing_for(bars, usual[k], of_recovery[k] if of_recovery else None)
         obstacles: dict[Obstacle, bool] = {
             "failed": sample.failed > 0,
-            "delivers-nothing": reaches[k].share == 0,
+            "delivers-nothing": reach.share == 0,
             "no-value": lacks_runs(sample, goal.metric),
             "settings": sample.has_unsound_settings,
-            "reach": standing["is_starred"],
         }
         obstacle = next((kind for kind, applies in obstacles.items() if applies), None)
         bounds = [judged(bound, sample) for bound in goal.bounds]
         cost = inf if mean.value is None else _sign(goal) * mean.value
-        found.append(Candidate(k, name, point, sample, mean, bounds, standing, obstacle, cost))
+        found.append(Candidate(k, name, point, sample, mean, bounds, reach, obstacle, cost))
+    sure = _standings([x for x in found if x.state == "met"], goal)
+    for x, standing in _standings([x for x in found if x.state != "missed"], goal).items():
+        x.standing = standing
+        if standing["is_starred"]:
+            x.may_be_barred = x in sure and not sure[x]["is_starred"]
+            x.obstacle = None if x.may_be_barred else "reach"
     return found
+
+
+def _standings(rivals: Sequence[Candidate], goal: SweepGoal) -> dict[Candidate, Standing]:
+    """Apply the rule on reach. A bound on deliveries leaves its caveats, and its star for a network that falls apart."""
+    bars, reaches = declaration(goal.metric).barred_by, [x.reach for x in rivals]
+    usual, of_recovery = standings(reaches), recovery_standings(reaches)
+    found = [standing_for(bars, x, of_recovery[k] if of_recovery else None) for k, x in enumerate(usual)]
+    if any(map(_demands_deliveries, goal.bounds)):
+        for k, of_nodes in enumerate(standings([Reach(connected=x.connected) for x in reaches])):
+            found[k]["is_starred"] = False
+            if (standing := standing_for(bars, of_nodes))["is_starred"]:
+                found[k] = standing
+    return dict(zip(rivals, found, strict=True))
+
+
+def _demands_deliveries(bound: GoalBound) -> bool:
+    metric = declaration(bound.metric)
+    return metric.measures_deliveries and (bound.at_most is None) == (metric.better == "more")
 
 
 def rule(found: Sequence[Candidate], goal: SweepGoal, *, is_complete: bool) -> Ruling:
@@ -105,7 +129,8 @@ def rule(found: Sequence[Candidate], goal: SweepGoal, *, is_complete: bool) -> R
 def _relation(leader: Candidate, rival: Candidate, goal: SweepGoal) -> Literal["beaten", "equal", "unclear"]:
     """Compare the rival with the leader, seed by seed."""
     own, other = leader.sample.values[goal.metric], rival.sample.values[goal.metric]
-    sign, margin = _sign(goal), MARGIN * abs(leader.cost)
+    sign, size = _sign(goal), abs(leader.cost)
+    margin = MARGIN * (min(size, abs(1 - size)) if declaration(goal.metric).by_losses else size)
     worse_by = mean_of([sign * (other[k] - own[k]) for k in own.keys() & other.keys()])
     if worse_by.low is None or worse_by.high is None:
         return "unclear"

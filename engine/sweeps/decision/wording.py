@@ -3,9 +3,10 @@
 from collections.abc import Iterator, Sequence
 
 from engine.documents.wording import enumerated, plural
+from engine.run.measure.reach import Standing
 from engine.sweeps.decision.layout import Layout
 from engine.sweeps.decision.verdict import MARGIN, Candidate, Ruling
-from engine.sweeps.goal import GoalBound, SweepGoal
+from engine.sweeps.goal import GOAL_SEEDS, GoalBound, SweepGoal
 from engine.sweeps.lasting_faults import is_cut_off
 from engine.sweeps.metrics import declaration, needs_end_of_faults, null_is_unhealed
 from engine.sweeps.names import Names
@@ -30,11 +31,11 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
     if ruling.verdict == "nobody":
         if all(_misses_bound(x) for x in ranked):
             return f"nobody meets {bounds}" + f", but {ranked[0].name} comes closest" * (
-                ranked[0].obstacle in (None, "reach") and len(ranked) > 1
+                ranked[0].obstacle is None and len(ranked) > 1
             )
         return "nobody can win"
     if ruling.verdict == "tie":
-        return f"{few(names)} tie, within {100 * MARGIN:g} %"
+        return f"{few(names)} tie, {tolerance(goal, ranked[0].mean.value or 0)}"
     if ruling.verdict == "open" and seeds == 1:
         return "one seed is too few to tell"
     if ruling.verdict == "open" and len(names) > 1:
@@ -46,6 +47,19 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
         doubt = f"may meet {bounds}" if is_by_bounds else f"can win, but it may miss {bounds}"
         return f"only {names[0]} {doubt}"
     return f"only {names[0]} meets {bounds}" if is_by_bounds else f"only {names[0]} can win"
+
+
+def tolerance(goal: SweepGoal, mean: float) -> str:
+    """Say how close choices with about this mean must be to tie."""
+    within = f"within {100 * MARGIN:g} %"
+    return f"with losses {within}" if declaration(goal.metric).by_losses and mean >= 0.5 else within
+
+
+def provisional(seeds: int) -> str | None:
+    """Warn of a verdict that rests on too few seeds."""
+    if seeds >= GOAL_SEEDS:
+        return None
+    return f"The verdict is provisional: {plural(seeds, 'seed')} can miss rare bad runs, so use {GOAL_SEEDS}."
 
 
 def _misses_bound(candidate: Candidate) -> bool:
@@ -62,6 +76,8 @@ def _lead(ruling: Ruling, goal: SweepGoal) -> str:
 
 def _why_open(contenders: Sequence[Candidate], bounds: str) -> str:
     best, *others = contenders
+    if best.may_be_barred and best.standing:
+        return f"{best.name} is ahead, but {shortfall(best.standing)}"
     if best.state == "unclear":
         return f"{best.name} is ahead, but may miss {bounds}"
     if all(x.cost == best.cost for x in others):
@@ -83,6 +99,7 @@ def obstacle(candidate: Candidate, layout: Layout, goal: SweepGoal) -> str | Non
         case "settings":
             why = "the protocol warns about these settings"
         case "reach":
+            assert candidate.standing is not None
             why = f"it {shortfall(candidate.standing)}"
         case "no-value":
             missing = sample.runs - len(sample.values[goal.metric])
@@ -100,20 +117,17 @@ def notes(ruling: Ruling, layout: Layout, goal: SweepGoal) -> Iterator[str]:
     leader = min(ruling.contenders, key=lambda x: x.state != "met", default=None)
     if ruling.verdict in ("winner", "tie"):
         for candidate in ruling.contenders[:MOST_NAMED]:
-            if caveats := list(_caveats(candidate)):
+            if candidate.standing and (caveats := list(_caveats(candidate.standing))):
                 yield sentence(f"{candidate.name} {', and '.join(caveats)}.", layout)
     barred = [
         x
         for x in ruling.ranked
-        if x.obstacle
-        and (x.obstacle != "reach" or not _misses_bound(x))
-        and (leader is None or x.cost <= leader.cost or x.obstacle in ("failed", "no-value"))
+        if x.obstacle and (leader is None or x.cost <= leader.cost or x.obstacle in ("failed", "no-value"))
     ]
     yield from filter(None, (obstacle(x, layout, goal) for x in barred[:MOST_NAMED]))
 
 
-def _caveats(candidate: Candidate) -> Iterator[str]:
-    standing = candidate.standing
+def _caveats(standing: Standing) -> Iterator[str]:
     for caveat in standing["caveats"]:
         match caveat:
             case "behind":

@@ -8,11 +8,15 @@ from statistics import NormalDist
 from typing import Any
 
 import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
-from engine.sweeps import load_sweep
+from engine.run.measure.metrics import METRICS
+from engine.sweeps import load_sweep, sweep_id
 from engine.sweeps.decision.answer import Decision
 from engine.sweeps.decision.decide import decide
 from engine.sweeps.decision.estimates import mean_of, share_of
+from engine.sweeps.goal import GOAL_SEEDS
 from tests.engine.support import document_of
 
 THREE = {"path": "protocol", "values": [{"name": "psvr"}, {"name": "shen"}, {"name": "flooding"}]}
@@ -133,6 +137,139 @@ def test_nobody_wins_if_all_deliver_nothing_or_fail(flaw, goal):
     assert outcome(answer(lambda k, choice: flaw, **goal)) == ("nobody", [])
 
 
+def three_ratios(k, j):
+    return {"bytes": (100, 200, 900)[j] + WOBBLE[k % 5], "delivery_ratio": (0.86, 0.93, 1)[j], "missed": 9}
+
+
+@pytest.mark.parametrize(
+    ("bound", "winner"),
+    [
+        ({"metric": "delivery_ratio", "at_least": 0.8}, "PSVR"),
+        ({"metric": "delivery_ratio", "at_least": 0.8, "share": 0.7}, "PSVR"),
+        ({"metric": "received", "at_least": 80}, "PSVR"),
+        ({"metric": "missed", "at_most": 20}, "PSVR"),
+        ({"metric": "delivery_ratio", "at_most": 1}, "Shen"),
+        ({"metric": "bytes", "at_most": 1000}, "Shen"),
+    ],
+)
+def test_a_bound_that_demands_deliveries_replaces_the_rule_on_reach(bound, winner):
+    decision = answer(three_ratios, bounds=[bound])
+    (cell,) = decision.cells
+    assert outcome(decision) == ("winner", [winner])
+    assert [x.choice for x in cell.results if x.is_starred] == [0] * (winner == "Shen")
+    assert winner == "Shen" or cell.notes == ["PSVR reaches 86 % of all subscribers, against 100 %."]
+
+
+def test_a_bound_on_deliveries_does_not_let_a_network_heal_fastest_by_falling_apart():
+    def row(k, j):
+        return {"healed_s": 1 + j, "connected_share": 1 if j else 0.2, "delivery_ratio": 1 if j else 0.8}
+
+    decision = answer(row, bounds=[ENOUGH | {"at_least": 0.5}], minimise="healed_s")
+    assert outcome(decision) == ("winner", ["Shen"])
+
+
+@pytest.mark.parametrize(
+    ("budget", "expected"),
+    [(300, ("winner", ["PSVR"])), (900, ("open", ["PSVR", "Shen"])), (1000, ("winner", ["Shen"]))],
+)
+def test_a_rival_bars_others_by_its_reach_only_if_it_meets_the_bounds(budget, expected):
+    assert outcome(answer(three_ratios, bounds=[{"metric": "bytes", "at_most": budget}])) == expected
+
+
+CHOICE = st.fixed_dictionaries(
+    {
+        "bytes": st.sampled_from([100, 102, 150, 300]),
+        "healed_s": st.sampled_from([1, 2]),
+        "delivery_ratio": st.sampled_from([0.6, 0.86, 0.93, 1]),
+        "connected_share": st.sampled_from([0.5, 1]),
+    }
+)
+
+
+@settings(max_examples=40)
+@given(
+    st.lists(CHOICE, min_size=3, max_size=3),
+    st.sampled_from([{"bytes": 900}, {"error": "timeout"}, {"warnings_by_kind": '{"protocol-check": ""}'}]),
+    st.sampled_from([{}, {"minimise": "healed_s"}, {"maximise": "delivery_ratio"}]),
+    st.lists(st.just(ENOUGH | {"at_least": 0.8}), max_size=1),
+)
+def test_a_choice_that_is_out_decides_nothing_among_the_others(choices, flaw, goal, bounds):
+    def row(k, j):
+        own = choices[j] | {"bytes": choices[j]["bytes"] + WOBBLE[k]}
+        return own | flaw if j == 2 and (k or "bytes" in flaw) else own
+
+    def cell(axis):
+        (found,) = answer(row, [axis], [{"metric": "bytes", "at_most": 300}, *bounds], 5, **goal).cells
+        return (
+            found.verdict,
+            found.contenders,
+            found.margin,
+            {x.choice: x.obstacle for x in found.results if x.choice < 2},
+        )
+
+    assert cell(THREE) == cell(THREE | {"values": THREE["values"][:2]})
+
+
+@pytest.mark.parametrize("metric", ["delivery_ratio", "delivery_of_published", "delivery_of_routed"])
+@pytest.mark.parametrize(
+    ("ratios", "reason"),
+    [
+        ((0.955, 0.96, 1), "Flooding wins, clearly ahead of Shen"),
+        ((0.998, 0.999, 0.9), "Shen wins, clearly ahead of PSVR"),
+        ((0.96, 0.959, 0.9), "PSVR and Shen tie, with losses within 5 %"),
+        ((1, 1, 0.9), "PSVR and Shen tie, with losses within 5 %"),
+        ((0.14, 0.13, 0.13), "PSVR wins, clearly ahead of Shen"),
+        ((0.14, 0.139, 0.13), "PSVR and Shen tie, within 5 %"),
+    ],
+)
+def test_ratios_near_one_tie_by_their_losses(metric, ratios, reason):
+    decision = answer(lambda k, j: {"delivery_ratio": ratios[j], metric: ratios[j]}, maximise=metric)
+    assert decision.cells[0].reason == reason
+
+
+def test_every_share_of_which_more_is_better_ties_by_its_losses():
+    assert all(x.by_losses == (x.unit == "%" and x.better == "more") for x in METRICS)
+
+
+def test_a_new_document_with_a_goal_gets_enough_seeds_and_a_stored_one_keeps_its_single_seed():
+    base = document_of("psvr", {"kind": "line", "n": 5}, [], 5)
+    plain = {"version": 1, "base": base, "axes": [THREE], "metrics": ["bytes"]}
+    document = plain | {"goal": {"minimise": "bytes", "choose": ["protocol"]}}
+    assert load_sweep(document).plain["repetitions"] == GOAL_SEEDS
+    stored = load_sweep(document, checked=True)
+    assert sweep_id(stored) == sweep_id(load_sweep(stored.with_goal)) == sweep_id(load_sweep(plain))
+
+
+def test_a_verdict_of_fewer_seeds_is_provisional():
+    few, enough = (answer(three_ratios, seeds=seeds) for seeds in (GOAL_SEEDS - 1, GOAL_SEEDS))
+    assert "provisional" in few.provisional
+    assert (few.notes, enough.provisional) == ([few.provisional, *enough.notes], None)
+
+
+@pytest.mark.slow
+def test_with_the_default_seeds_rare_bad_runs_hide_in_at_most_five_per_cent_of_the_sweeps():
+    """PSVR is cheapest, but delivers only 30 % in 12 % of its runs. Its true mean of 91.6 % misses the bound."""
+    draw, sweeps = random.Random(1), 600
+    axes = [{"path": "topology.n", "from": 2, "to": sweeps + 1, "step": 1}, THREE]
+
+    def row(k, sweep, j):
+        return {"bytes": 1 + j, "delivery_ratio": 0.3 if j == 0 and draw.random() < 0.12 else 1}
+
+    def wins(seeds):
+        cells = answer(row, axes, [ENOUGH], seeds).cells
+        return sum((x.verdict, x.contenders) == ("winner", [0]) for x in cells) / sweeps
+
+    assert wins(GOAL_SEEDS) <= 0.05 < 0.2 < wins(10)
+
+
+def test_a_parameter_without_a_title_is_named_by_its_name():
+    limits = {"path": "protocol.params.hop_limit", "values": [1, 3]}
+    two = {"path": "protocol", "values": [{"name": "managed-flooding"}, {"name": "flooding"}]}
+    decision = answer(lambda k, j, limit: {"bytes": 1 + (limit != j)}, [two, limits])
+    assert [cell.label for cell in decision.cells] == ["hop_limit 1", "hop_limit 3"]
+    assert "with a hop_limit of 1" in decision.headline
+
+
 def test_a_run_that_never_heals_counts_against_a_share_and_misses_a_bound_on_the_mean():
     def states(**share):
         unhealed, bound = (0, 1, 9), {"metric": "healed_s", "at_most": 15, **share}
@@ -233,7 +370,7 @@ def test_the_headline_describes_exactly_the_cells_that_each_choice_wins(best, ex
     decision = answer(row, [NODES, THREE, FLAPS])
     assert decision.headline == f"Fewest bytes sent: {expected}"
     assert decision.cells[6].label == "10 nodes, 1 link flap per second"
-    assert decision.notes == ["The answer covers an ideal radio, and only these faults: link flaps."]
+    assert decision.notes[1:] == ["The answer covers an ideal radio, and only these faults: link flaps."]
 
 
 @pytest.mark.slow

@@ -46,10 +46,14 @@ def test_a_folder_answers_its_latest_goal_without_simulating_again(session, tmp_
         command.run(Namespace(file=str(file), examples=None, out=str(out), dry_run=False, resume=False)) == 0
     )
     assert capsys.readouterr().out.splitlines()[1:] == [
-        "Fewest hops of all deliveries: Flooding and Shen tie in both cases.",
+        "Fewest hops of all deliveries: Flooding and Shen tie in both cases (provisional).",
         "  5 nodes   tie     Flooding and Shen tie, within 5 %.",
         "  10 nodes  tie     Flooding and Shen tie, within 5 %.",
+        "The verdict is provisional: 2 seeds can miss rare bad runs, so use 30.",
         "The answer covers an ideal radio, without faults.",
     ]
-    assert ringcast.read_sweep(out).decision["verdict"].tolist() == ["tie", "tie"]
+    assert (
+        ringcast.read_sweep(out).decision[["verdict", "provisional"]].to_numpy().tolist()
+        == [["tie", True]] * 2
+    )
     assert {path: path.stat().st_mtime_ns for path in out.rglob("*.parquet")} == written
