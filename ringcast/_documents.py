@@ -13,6 +13,7 @@ from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.plugins.loaded_source import changed_files
+from engine.plugins.option import python_advice
 from engine.plugins.parts import own_functions
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
@@ -64,6 +65,11 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
+    with python_advice():
+        return _sweep(source, fields)
+
+
+def _sweep(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")

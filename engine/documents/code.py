@@ -5,7 +5,7 @@ import re
 from engine.core.errors import ScenarioError
 from engine.documents.wording import Loc
 
-REMEDY = "a document without code; to run a protocol that you trust, start Ringcast with --plugin FILE.py"
+REMEDY = "a document without code; to run a protocol that you trust, load it with --plugin FILE.py"
 NEVER_RUN = "code in a document is never run"
 _PYTHON = re.compile(r"(?m)^(?:from [\w.]+ import |import [\w.]+|def \w+\(|class \w+[(:])")
 

@@ -103,7 +103,7 @@ class Sweep:
                 problem = f"the plug-in {name} {'has changed' if name in loaded_digests else 'is not loaded'}"
                 allowed = (
                     "the plug-in as it was (for a class in a script, also the global variables that it uses and the "
-                    "version of Python; for a file, --plugin with the file as it was), or a new sweep; "
+                    "version of Python; for a file, the file as it was), or a new sweep; "
                     "the old results stay readable"
                 )
                 raise ScenarioError("plugins", name, allowed, problem)

@@ -23,7 +23,7 @@ from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.plugins import load
 from engine.plugins.folder import read_source
-from engine.registry import BUILT_IN, add, plugin_mistake
+from engine.registry import BUILT_IN, add, check_used, plugin_mistake
 
 GRACE_S = 2.0
 """This long after the timeout, the child process ends itself if the command has not ended it."""
@@ -35,7 +35,9 @@ def chosen(name: str | None, plugins: Sequence[Path]) -> str:
     defined = [
         add(load.load_answer(str(file.resolve()), read_source(file), BUILT_IN.values())) for file in plugins
     ]
-    return name or defined[-1][-1].name
+    name = name or defined[-1][-1].name
+    check_used(plugins, [name], "{} as the protocol to check")
+    return name
 
 
 def check_apart(

@@ -18,7 +18,7 @@ from backend.system.lifeline import STDIN_IS_LIFELINE, end_with_stdin
 from backend.system.priority import lower_priority, lower_session_priority
 from engine.compiled.permission import compiling_is
 from engine.core.declare import ProtocolSpec
-from engine.registry import protocol, protocols
+from engine.registry import check_used, protocol, protocols
 from ringcast.cli.commands import add_command
 from ringcast.headless.child import ringcast_process
 lazy from engine.run.run import Run  # only the process that compiles needs the engine
@@ -46,7 +46,9 @@ def _compile(args: argparse.Namespace) -> int:
         lower_priority()
         lower_session_priority()
     specs = [protocol(name) for name in args.protocol or protocols()]
-    if len(specs) > 1 and not os.environ.pop(IS_CHILD, None):
+    if not (is_child := os.environ.pop(IS_CHILD, None)):
+        check_used(args.plugin, (spec.name for spec in specs), "{} among the protocols")
+    if len(specs) > 1 and not is_child:
         return _in_children([spec.name for spec in specs], args.plugin, idle=args.idle)
     with compiling_is("background" if args.idle else "granted"):
         for spec in specs:

@@ -18,6 +18,7 @@ from backend.real.delivery.topic_checks import MOST_PAYLOAD, check
 from backend.real.keys import write_key
 from backend.real.node import LINGER_S, Node
 from backend.real.udp import PORT, loopback_address
+from engine.registry import check_used
 from ringcast.cli.commands import add_command
 lazy from backend.real.mqtt.bridge import Bridge  # other commands start faster without paho
 
@@ -153,9 +154,8 @@ def _node(args: argparse.Namespace) -> int:
     if args.publish is not None:
         # Refuse an invalid topic before the node starts.
         check(args.publish, b"", args.qos)
-    if args.plugin and args.protocol is None:
-        log.warning("the node runs %s; choose the plug-in's protocol with --protocol NAME", PROTOCOL)
     args.protocol = PROTOCOL if args.protocol is None else args.protocol
+    check_used(args.plugin, [args.protocol], "--protocol {}")
     broker = None if args.mqtt is None else loopback_address(args.mqtt, "--mqtt", MQTT_PORT)
     if broker and args.name is None:
         log.warning("without a fixed --name, the broker misses what is published while this node restarts")

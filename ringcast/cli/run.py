@@ -29,6 +29,7 @@ from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.networks.builtin import catalogue
 from engine.radios.registry import load_radio
+from engine.registry import check_used
 from engine.run.measure.causes.misses import causes_of
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
@@ -158,6 +159,7 @@ def _run(args: argparse.Namespace) -> int:
         scenario, reported_s = read_scenario(
             args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
         )
+        check_plugins(args, scenario, "--protocol {}")
         until_s = args.until or reported_s
         run = start_run(
             scenario, "all" if args.trace else "none", args.engine, "--engine", until_s, causes=summarises
@@ -184,6 +186,15 @@ def _run(args: argparse.Namespace) -> int:
             print_rows([*rows, *remarks, *next_steps(args)])
         print_notes(_verdict(run))
     return 0
+
+
+def check_plugins(
+    args: argparse.Namespace, scenario: Scenario, remedy: str = "a scenario whose protocol is {}"
+) -> None:
+    """Raise ScenarioError if neither the scenario nor a run that it compares uses the file of a --plugin."""
+    if args.plugin:
+        choices = (scenario.protocol, *(variant.protocol for variant in scenario.compare))
+        check_used(args.plugin, (choice.name for choice in choices if choice), remedy)
 
 
 def _check_outputs(args: argparse.Namespace) -> None:
@@ -256,6 +267,7 @@ def _verdict(run: Run) -> list[str]:
 def _link(args: argparse.Namespace) -> int:
     """Run `ringcast link`: simulate a scenario, and print the fragment of its share link."""
     scenario, reported_s = read_scenario(args.file)
+    check_plugins(args, scenario)
     until_s = args.until or reported_s
     run = start_run(scenario, "none", "auto", "--engine", until_s)
     run = _play(run, until_s or run.scenario.duration_s, auto=True)

@@ -22,7 +22,7 @@ from ringcast.cli.commands import add_command
 from ringcast.cli.documents import print_notes
 from ringcast.cli.interruption import Interruption, stop_as_with_ctrl_c
 from ringcast.cli.node import survive_closed_pipes
-from ringcast.cli.run import read_scenario
+from ringcast.cli.run import check_plugins, read_scenario
 from ringcast.headless.switching import EVENTS_PER_SLICE
 from ringcast.headless.unwatched import needs_layout, start_run
 from ringcast.inputs.files import open_output
@@ -65,6 +65,7 @@ def add_to(commands: Any) -> None:
 def _testbed(args: argparse.Namespace) -> int:
     """Run the scenario on real processes, write the report, and print a comparison with the simulator."""
     scenario, _ = settled(read_scenario(args.file)[0])
+    check_plugins(args, scenario)
     testbed.check(scenario)
     survive_closed_pipes()
     stop_as_with_ctrl_c()

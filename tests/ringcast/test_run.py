@@ -219,7 +219,7 @@ def test_a_run_on_a_large_network_has_a_text_repr_but_no_svg_picture():
         (5, {}, "not a document"),
         ("psvr-fig6", {}, "no such file or example.*psvr-fig"),
         (Path(__file__).parents[2] / "pyproject.toml", {}, "not JSON"),
-        (Path(__file__), {}, "this is code.*--plugin"),
+        (Path(__file__), {}, "this is code.*ringcast.register"),
         ("http://127.0.0.1:8000/#s1.AAAA", {}, "cut or altered"),
         (LINE, {"duration": 5}, "duration_s"),
         (LINE, {"duration_s": np.nan}, "not a finite number"),
