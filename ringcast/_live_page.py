@@ -13,9 +13,11 @@ from functools import cache
 from html import escape
 from pathlib import Path
 
-from backend.server.server import listening, make_server
+from backend.jobs import snapshots
+from backend.server.server import Server, listening, make_server
 from backend.settings import Settings
 from backend.system.terminal import is_notebook
+from engine.sweeps import Folder
 
 HOST = "127.0.0.1"
 STOP_S = 10.0
@@ -24,31 +26,40 @@ EMBEDDED = "?embed=overlay,timeline,inspector"
 
 @dataclass(frozen=True)
 class LivePage:
-    """A run in the web UI of a server. A notebook shows it in a frame."""
+    """A run or a sweep in the web UI of a server. A notebook shows it in a frame."""
 
-    server: str
-    fragment: str
-
-    @property
-    def url(self) -> str:
-        """The URL of the run in the full web UI."""
-        return f"{self.server}#{self.fragment}"
+    url: str
+    """The URL in the full web UI."""
+    _frame: str
 
     def __repr__(self) -> str:
         return self.url
 
     def _repr_html_(self) -> str:
-        frame = escape(f"{self.server}{EMBEDDED}#{self.fragment}")
         return (
-            f'<iframe title="Ringcast" src="{frame}" width="100%" height="620" '
+            f'<iframe title="Ringcast" src="{escape(self._frame)}" width="100%" height="620" '
             f'style="border:0"></iframe><p><a href="{escape(self.url)}" target="_blank" '
             'rel="noopener">Open the full web UI</a></p>'
         )
 
 
 def show(fragment: str, wait: bool | None) -> LivePage:
-    """Serve the run of a share link's fragment, and open a browser unless in a notebook. See `ringcast.Run.show`."""
-    page = LivePage(_server(), fragment)
+    """Serve the run of a share link's fragment. See `ringcast.Run.show`."""
+    address, _ = _server()
+    return _opened(LivePage(f"{address}#{fragment}", f"{address}{EMBEDDED}#{fragment}"), "The run is", wait)
+
+
+def show_results(folder: Folder, wait: bool | None) -> LivePage:
+    """Serve the result page of a sweep's folder. See `ringcast.SweepResults.show`. Raises: ScenarioError"""
+    snapshots.check(folder, "path")
+    address, server = _server()
+    server.state.result_folders[key := snapshots.key_of(folder)] = folder
+    url = f"{address}sweep/{key}"
+    return _opened(LivePage(url, url), "The results are", wait)
+
+
+def _opened(page: LivePage, subject: str, wait: bool | None) -> LivePage:
+    """Open a browser unless in a notebook, and serve until Ctrl-C if the caller waits."""
     if not is_notebook():
         webbrowser.open(page.url)
     if wait is None:
@@ -56,15 +67,15 @@ def show(fragment: str, wait: bool | None) -> LivePage:
         wait = not (is_notebook() or hasattr(sys, "ps1") or sys.flags.interactive)
     if wait:
         with suppress(KeyboardInterrupt):
-            sys.stderr.write(f"The run is at {page.url}\nPress Ctrl-C to continue.\n")
+            sys.stderr.write(f"{subject} at {page.url}\nPress Ctrl-C to continue.\n")
             while True:
                 time.sleep(3600)  # Ctrl-C interrupts this on Windows, too
     return page
 
 
 @cache
-def _server() -> str:
-    """Start the web server in a background thread, once, and return its URL when it is ready.
+def _server() -> tuple[str, Server]:
+    """Start the web server in a background thread, once, and return its URL and the server when it is ready.
 
     Its data is in a temporary folder that lasts as long as this process.
     """
@@ -96,4 +107,4 @@ def _server() -> str:
     ready.wait()
     if not server.started:
         raise RuntimeError("Ringcast's server did not start; the error above says why.")
-    return address
+    return address, server

@@ -20,6 +20,7 @@ from backend.live.hosting.slots import NOBODY, VISITOR
 from backend.settings import Settings
 from backend.storage.store import Store
 from backend.system.work import Work
+from engine.sweeps import Folder
 
 
 @dataclass
@@ -52,6 +53,8 @@ class State:
     files: StaticFiles = field(default_factory=StaticFiles)
     answers: dict[tuple[str, str], bytes] = field(default_factory=dict)
     """The JSON of the requested lessons, counterexamples and built-in networks, by kind and name."""
+    result_folders: dict[str, Folder] = field(default_factory=dict)
+    """The user's folders that the server shows, by their keys; see `backend.jobs.snapshots`."""
 
     async def answer_once(
         self, kind: str, name: str, compute: Callable[..., bytes], *arguments: Any

@@ -157,21 +157,24 @@ def recover(root: Path, known: set[str]) -> list[Entry]:
     for path in sorted(root.iterdir()) if root.is_dir() else []:
         if BEING_DELETED.fullmatch(path.name):
             shutil.rmtree(path, ignore_errors=True)
-        elif path.is_dir() and path.name not in known and (entry := _entry_of(path)) is not None:
+        elif path.is_dir() and path.name not in known and (entry := _recovered(path)) is not None:
             log.warning("sweep %s was not in the database: its entry was made again", path.name)
             entries.append(entry)
     return entries
 
 
-def _entry_of(path: Path) -> Entry | None:
-    """Rebuild the database entry of a sweep from its folder. Return None if the folder holds no matching sweep."""
-    folder = Folder(path)
+def _recovered(path: Path) -> Entry | None:
+    """Return the entry of a folder, or None if it does not hold the sweep that its name stands for."""
     try:
-        if folder.sweep_id() != document_id(path.name):
-            return None
-        sweep, created_at = folder.sweep(), (path / "sweep.json").stat().st_mtime
+        return entry_of(path) if Folder(path).sweep_id() == document_id(path.name) else None
     except OSError, ValueError, ScenarioError:
         return None
+
+
+def entry_of(path: Path) -> Entry:
+    """Rebuild the database entry of a sweep from its folder. Raises OSError, ScenarioError."""
+    folder = Folder(path)
+    sweep, created_at = folder.sweep(), (path / "sweep.json").stat().st_mtime
     # Begin with the entry of a finished sweep, and correct it below if the folder shows otherwise.
     entry = Entry(path.name, sweep.name, "done", created_at, created_at, sweep.runs, sweep.points, sweep.runs)
     try:

@@ -2,6 +2,7 @@
 
 import argparse
 import os
+from contextlib import ExitStack
 from typing import Any
 
 from backend.http.session_processes import fork_server
@@ -9,7 +10,10 @@ from backend.server.address import add_address
 from ringcast.cli.commands import add_command
 lazy from engine.plugins import found
 lazy from engine.registry import protocols
-lazy from ringcast.cli.serve import serve  # imports the web server, which no other command needs
+lazy from ringcast.cli.serve import (  # imports the web server, which no other command needs
+    serve,
+    shown_folder,
+)
 
 
 def add_to(commands: Any) -> None:
@@ -27,6 +31,11 @@ def add_to(commands: Any) -> None:
         "--lessons",
         metavar="DIR",
         help="also offer the lessons and exercises in this folder (default: RINGCAST_LESSONS)",
+    )
+    serve.add_argument(
+        "--results",
+        metavar="FOLDER",
+        help="show the results of a sweep, without changing its folder; such a server keeps no data when it stops",
     )
     serve.set_defaults(run=_serve)
 
@@ -56,10 +65,9 @@ def _serve(args: argparse.Namespace) -> int:
     if args.proxies is not None:
         os.environ["RINGCAST_PROXIES"] = args.proxies or "none"
     # Child processes inherit the mask, so the files of sessions, sweeps and Spark are private too, wherever they are.
-    earlier_mask = os.umask(0o077)
-    try:
+    with ExitStack() as cleanup:
+        cleanup.callback(os.umask, os.umask(0o077))
+        results = None if args.results is None else shown_folder(args.results, cleanup)
         if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
             fork_server.start()
-        return serve(args.host, args.port, args.https)
-    finally:
-        os.umask(earlier_mask)
+        return serve(args.host, args.port, args.https, results)

@@ -15,6 +15,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse, Response
 from backend.errors import Refusal
 from backend.http import preview
 from backend.http.bodies import FragmentBody
+from backend.http.departure import uninterrupted
 from backend.http.guard import WASM, policy
 from backend.http.root_path import with_root_path
 from backend.http.route_policy import Cost, Router, Where
@@ -22,6 +23,7 @@ from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.http.static_page import docs, publish, with_values
 from backend.http.unparsed import Body, Unparsed
+from backend.jobs import snapshots
 from backend.settings import Settings
 from backend.system.work import OverLimit
 from engine.core.errors import ScenarioError
@@ -62,9 +64,21 @@ DOCS_MISSING = NOTICE.format(
 @router.route(READ, "/", Where.SERVER, Cost.FREE)
 @router.route(READ, "/index.html", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep", Where.SERVER, Cost.FREE)
-@router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
 async def index(server: Server, request: Request) -> Response:
-    """Serve the web UI's index page. The web UI reads a sweep's id from the URL itself."""
+    """Serve the web UI's index page."""
+    return _index(request, server.settings)
+
+
+@router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
+async def result_page(server: Server, request: Request, id: str) -> Response:
+    """Serve the web UI, which reads the sweep's id from the URL. A user's folder leads to its latest results."""
+    key = id.partition("-")[0]
+    if (folder := server.result_folders.get(key)) is not None:
+        async with server.session_host.lock_of(key):
+            with uninterrupted():
+                current = await snapshots.current_id(server.jobs, folder, key)
+        if current != id:
+            return RedirectResponse(server.settings.public_path(f"/sweep/{current}"))
     return _index(request, server.settings)
 
 
