@@ -2,12 +2,13 @@
 
 from collections.abc import Hashable, Sequence
 from functools import cached_property
-from typing import Any, Literal
+from typing import Any, Literal, Unpack
 
 lazy import networkx as nx
 lazy import pandas as pd
 
 from backend import examples as built_in
+from engine.plugins.option import python_advice
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
 from engine.run.measure.warning_list import all_warnings
@@ -15,6 +16,7 @@ from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import delays_s
 from ringcast import _accounts, _graphs, _notebook_picture
 from ringcast._documents import Source, read_scenario
+from ringcast._keywords import ScenarioFields
 from ringcast._messages import warn
 from ringcast._played import DELIVERY_COLUMNS, Played
 lazy from ringcast._live_page import LivePage, show
@@ -26,7 +28,7 @@ def run(
     *,
     engine: Literal["auto", "compiled", "interpreted"] = "auto",
     interval_s: float | None = None,
-    **fields: Any,
+    **fields: Unpack[ScenarioFields],
 ) -> Run:
     """Simulate a scenario to its end.
 
@@ -39,7 +41,8 @@ def run(
     Issues a UserWarning for each warning of the run, for each note on a file, and if links are selected automatically.
     Raises: ScenarioError
     """
-    played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
+    with python_advice():
+        played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
     if played.run.selected:
         warn(played.run.selection_note)
     for warning in all_warnings(played.run, played.books, after_warmup(played.run)):

@@ -88,10 +88,16 @@ def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
     return table
 
 
-def _reach(sweep: Sweep, rows: pd.DataFrame) -> pd.Series:
-    """Return the reach, indexed by point."""
+def reaches_of(sweep: Sweep, rows: pd.DataFrame) -> Reaches:
+    """Add up the deliveries of these rows by point."""
     reaches = Reaches(sweep)
     reaches.add({name: rows[name].tolist() for name in ("point", *REACH_COLUMNS) if name in rows})
+    return reaches
+
+
+def _reach(sweep: Sweep, rows: pd.DataFrame) -> pd.Series:
+    """Return the reach, indexed by point."""
+    reaches = reaches_of(sweep, rows)
     return pd.Series({point: reaches.of(point).share for point in rows["point"].unique()}, dtype="float64")
 
 

@@ -17,7 +17,7 @@ from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import MAX_POINTS, chunk_name
 from engine.sweeps.incomparable import incomparable_points
-from engine.sweeps.problems import COLUMNS, Problems, sweep_warnings
+from engine.sweeps.problems import COLUMNS, Problems, flaws, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.stored_goal import read_goal
 from spark_batch.driver.earlier_rows import renumbered
@@ -28,11 +28,19 @@ ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, Al
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """Return the sweep and its finished rows, in the order of their runs. `folder` may also name an exported file.
 
-    Each run has one row at most. Warns if the folder has a run twice or lacks runs,
-    about old definitions of its metrics, and about everything in `engine.sweeps.problems`. Raises: ScenarioError
+    Each run has one row at most. Warns if the folder has a run twice or lacks runs, if runs have failed, and about old
+    definitions of its metrics. Raises: ScenarioError
     """
     is_export = folder.local and folder.path.is_file()
     sweep, table = current_rows(*(_read_export(folder.path) if is_export else _read_folder(folder)))
+    failed = Problems.of_rows(table.select(["run", "error"]).to_pydict())
+    for warning in flaws(sweep, failed, table.num_rows, definitions_warning(sweep, table)):
+        warnings.warn(warning, stacklevel=4)
+    return sweep, table
+
+
+def all_warnings(sweep: Sweep, table: pa.Table) -> list[str]:
+    """Return everything that the sweep has said about these rows when it ended."""
     columns = table.select(
         [
             name
@@ -48,9 +56,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
         "reach_warning": reaches.warning(),
         "incomparable": incomparable_points(sweep, MAX_POINTS, times) if times else [],
     }
-    for warning in sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
-        warnings.warn(warning, stacklevel=4)
-    return sweep, table
+    return sweep_warnings(sweep, summary, definitions_warning(sweep, table))
 
 
 def read_sources(folder: Folder) -> bytes:

@@ -15,7 +15,7 @@ COUNTS = ("expected", "delivered", "missed", *CAVEATS)
 _BESIDE_AXES = {
     *("metric", "n", "mean", "sd", "ci95_low", "ci95_high", "min", "max", "q", "p5", "p25", "p50", "p75", "p95"),
     *("median_run", "worst_run", "unhealed", "reach", "partial", "chunk", "warning_kinds"),
-    *("point_a", "point_b", "a", "b", "reach_a", "reach_b", "verdict", "choices", "reason", "notes"),
+    *("point_a", "point_b", "a", "b", "reach_a", "reach_b", "verdict", "choices", "reason", "notes", "provisional"),
     *(name for table in TABLES.values() for name in table.types),
 }  # fmt: skip
 """The further columns of the summary, the differences, the verdicts, the exports and the tables of deliveries and nodes."""

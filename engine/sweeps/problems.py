@@ -91,18 +91,21 @@ def unfinished(sweep: Sweep, finished: int) -> str:
     return text if finished < sweep.runs else ""
 
 
+def flaws(sweep: Sweep, problems: Problems, runs: int, outdated: str | None) -> list[str]:
+    """Return the warnings about results that are missing, or that do not mean what the manual says."""
+    failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
+    return list(filter(None, [outdated, *replacement_notes(sweep), *failures]))
+
+
 def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
-    """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
+    """Return what the command line, `ringcast.sweep` and `SweepResults.warnings` say about the results of a sweep.
 
     `summary` is summary.json of any format, or the result of `Problems.as_summary`. `outdated` warns about old metrics.
     """
     problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
-    failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
     of_runs = summary.get("warnings") or problems.as_summary(sweep, runs)["warnings"]
     messages = [
-        outdated,
-        *replacement_notes(sweep),
-        *failures,
+        *flaws(sweep, problems, runs, outdated),
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),
         _AT_MOST if summary.get("has_approximate_optima") else None,

@@ -82,11 +82,10 @@ class Reaches:
                 if found := rule([self.of(point) for point in rivals]):
                     yield from zip(rivals, found, strict=True)
 
-    def warning(self) -> str | None:
-        """Return a warning that names the values whose results look better than they are, or None if there are none."""
+    def starred(self, metrics: Iterable[str]) -> dict[int, tuple[int, Standing]]:
+        """Return the points that look better than they are in one of these metrics, with an axis and the standing on it."""
         sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
-        all_bars = list(dict.fromkeys(declaration(name).barred_by for name in sweep.metrics))
-        has_costs = any(bars and not _counts_misses(bars) for bars in all_bars)
+        all_bars = list(dict.fromkeys(declaration(name).barred_by for name in metrics))
         end = len(self._sums[0])
         for axis in _ranked_axes(sweep):
             of_recovery = dict(self._along(axis, end, recovery_standings))
@@ -96,8 +95,15 @@ class Reaches:
                     is_evident = _counts_misses(bars) and standing["reachability"] != "different"
                     if standing["is_starred"] and not is_evident:
                         starred.setdefault(point, (axis, standing))
-        if not starred:
+        return starred
+
+    def warning(self) -> str | None:
+        """Return a warning that names the values whose results look better than they are, or None if there are none."""
+        sweep = self._sweep
+        if not (starred := self.starred(sweep.metrics)):
             return None
+        all_bars = (declaration(name).barred_by for name in sweep.metrics)
+        has_costs = any(bars and not _counts_misses(bars) for bars in all_bars)
         worst_first = sorted(starred, key=lambda point: (starred[point][1]["reach"] or 0, point))
         names = Names(sweep)
         named = "; ".join(

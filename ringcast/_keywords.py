@@ -1,0 +1,60 @@
+"""Types the keywords of `ringcast.run` and `ringcast.sweep`. None removes a field; docs/reference.md describes them."""
+
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, Literal, TypedDict
+
+from engine.core.declare import ProtocolSpec
+from engine.plain.protocol import Protocol
+from ringcast._documents import Frame, Source
+
+type Part = Mapping[str, Any]
+"""An object of a document."""
+
+
+class ScenarioFields(TypedDict, total=False):
+    """The fields of a scenario, followed by the options for reading its files."""
+
+    version: Literal[1] | None
+    name: str | None
+    seed: int | None
+    topology: Source | None
+    clients: Part | None
+    radio: Part | str | None
+    mobility: Part | str | os.PathLike[str] | Frame | None
+    protocol: Part | str | ProtocolSpec | type[Protocol] | None
+    link_selection: Literal["auto", "off"] | None
+    protocol_defaults: Literal["auto", "declared"] | None
+    workload: Part | None
+    events: Iterable[Part] | Frame | None
+    duration_s: float | None
+    warmup_s: float | None
+    trace_delay_s: float | None
+    compare: Sequence[Part] | None
+    expect: Part | None
+
+    format: str | None
+    columns: str | Sequence[str] | None
+    sheet: str | None
+    header: int | None
+    channel: int | None
+    active_only: bool | None
+    start_s: float | None
+    speed: float | None
+    range_m: float | None
+
+
+class SweepFields(TypedDict, total=False):
+    """The fields of a sweep document, apart from those that Ringcast fills in."""
+
+    version: Literal[1] | None
+    name: str | None
+    base: Source | None
+    axes: Sequence[Part] | None
+    repetitions: int | None
+    first_seed: int | None
+    compare: str | None
+    metrics: Sequence[str] | None
+    goal: Part | None
+    method: Literal["auto", "compiled", "interpreted", "routes"] | None
+    timeout_s: float | None
