@@ -1,27 +1,18 @@
-"""Builds the summary of a sweep from its stored rows, for sweeps whose stored summary may lack finished runs.
-
-The worst run of a point has the highest value, or the lowest where more is better. For a time to heal, a run that did
-not heal is the worst.
-"""
+"""Builds the summary of a sweep from its stored rows, for sweeps whose stored summary may lack finished runs."""
 
 from collections.abc import Iterator, Sequence
-from functools import cached_property
 from itertools import groupby
-from math import inf
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from engine.core.declare import ProtocolSpec
-from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.incomparable import incomparable_points
-from engine.sweeps.lasting_faults import is_cut_off
-from engine.sweeps.metrics import declaration, needs_end_of_faults, null_is_unhealed
 from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
-from engine.sweeps.statistics import Pairs, distribution
+from engine.sweeps.statistics import PAIR_COLUMNS, POINT_COLUMNS, Pairs, described, for_json
+from engine.sweeps.unhealed import unhealed_rule
 
 if TYPE_CHECKING:
     from backend.jobs.grown_rows import Read
@@ -37,7 +28,10 @@ class StoredRows:
 
     def __init__(self, folder: Folder, plan: Plan | None, read: Read, unjudged: Sequence[str]) -> None:
         self._folder, self._plan, self._sweep = folder, plan, folder.sweep()
-        self._read, self._unjudged, self._format = read, unjudged, folder.format
+        self._read = read
+        self._means_unhealed = unhealed_rule(
+            self._sweep, judges_lasting_faults=folder.format.judges_lasting_faults, unjudged=unjudged
+        )
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
@@ -54,55 +48,17 @@ class StoredRows:
         for point, point_rows in groupby(rows, itemgetter(0)):
             yield point, dict(zip(names, zip(*point_rows, strict=True), strict=True))
 
-    @cached_property
-    def _protocols(self) -> tuple[int, list[ProtocolSpec]] | None:
-        """The sweep's protocols, preceded by the number of consecutive points that share a protocol (the stride).
-
-        It is None if a plug-in is missing.
-        """
-        try:
-            return self._sweep.protocol_axis
-        except ScenarioError:  # a plug-in that this server lacks
-            return None
+    def _described(self, point: int, columns: Columns, metric: str) -> dict[str, Any]:
+        failed = [error is not None for error in columns["error"]]
+        return described(metric, columns["run"], columns[metric], failed, self._means_unhealed(point, metric))
 
     def worst(self, point: int, columns: Columns, metric: str) -> tuple[int | None, int | None]:
         """Return the number of the worst run by this metric, and how many runs never recovered from their faults.
 
         `columns` holds the rows of one `point` (parameter combination). The count is None if the protocol is unknown.
         """
-        # Multiplying a value by `sign` gives its badness, for which higher is always worse.
-        sign, missing_means_unhealed = (
-            -1 if declaration(metric).better == "more" else 1,
-            self._is_judged(point, metric),
-        )
-        rows = list(zip(columns["run"], columns["error"], columns[metric], strict=True))
-        # Rank by (badness, -run): a run that never healed is the worst, and the lowest run number wins a tie.
-        unhealed = [
-            (inf, -run)
-            for run, error, value in rows
-            if missing_means_unhealed and value is None and error is None
-        ]
-        ranked = unhealed or [(sign * value, -run) for run, _, value in rows if value is not None]
-        return -max(ranked)[1] if ranked else None, None if missing_means_unhealed is None else len(unhealed)
-
-    def _is_judged(self, point: int, metric: str) -> bool | None:
-        """Return whether a missing value of the metric means that a run at this point never recovered from its faults.
-
-        That holds for recovery times that the point's protocol can measure. Return None if the protocol is unknown.
-        """
-        if not declaration(metric).null_is_worst:
-            return False
-        if (
-            needs_end_of_faults(metric)
-            and not self._format.judges_lasting_faults
-            and is_cut_off(self._sweep, point)
-        ):
-            return False
-        if self._protocols is None:
-            return None
-        stride, specs = self._protocols
-        spec = specs[point // stride % len(specs)]
-        return spec.name not in self._unjudged and null_is_unhealed(metric, spec)
+        found = self._described(point, columns, metric)
+        return found["worst_run"], found["unhealed"]
 
     def points(self) -> Iterator[dict[str, Any]]:
         """The statistics of all points, as summary.json lists them."""
@@ -110,11 +66,9 @@ class StoredRows:
 
     def _point(self, point: int, columns: Columns) -> dict[str, Any]:
         """Return the statistics of one point, as summary.json lists them."""
-        metrics = {}
-        for name in self._sweep.metrics:
-            worst_run, unhealed = self.worst(point, columns, name)
-            metrics[name] = distribution(columns["run"], columns[name])
-            metrics[name] |= {"worst_run": worst_run, "unhealed": unhealed}
+        metrics = {
+            x: for_json(self._described(point, columns, x), POINT_COLUMNS) for x in self._sweep.metrics
+        }
         return {"point": point, "values": self._sweep.shown(point), "metrics": metrics}
 
     def summary(self) -> dict[str, Any]:
@@ -139,8 +93,6 @@ class StoredRows:
             **({"incomparable": incomparable_points(sweep, MAX_POINTS, times)} if times else {}),
             "reach_warning": reaches.warning(),
             "points": reaches.added_to(points),
-            "differences": [
-                {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()
-            ],
+            "differences": [for_json(pair, PAIR_COLUMNS) for pair in pairs.differences()],
             "truncated": sweep.points > MAX_POINTS,
         }

@@ -49,8 +49,6 @@ CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
 MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
-MIN_FOR_QUANTILES = 5
-"""Quantiles of fewer values mean little."""
 SOURCES_FILE, EARLIER_ROWS = "plugins.json", "earlier-rows"
 _RESULTS = ("plan.json", SOURCES_FILE, "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done")
 

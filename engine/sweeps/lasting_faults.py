@@ -29,12 +29,21 @@ def is_cut_off(sweep: Sweep, point: int) -> bool:
     return False
 
 
-def cut_off_points(sweep: Sweep) -> tuple[list[tuple[int, int]], list[int]]:
-    """Return the stride and size of each axis that matters, and the points that are cut off and 0 on all other axes."""
-    axes = [
+def first_alike(sweep: Sweep, point: int) -> int:
+    """Return the first point that has the same events and duration as this point."""
+    return sum(point // stride % size * stride for stride, size in _axes(sweep))
+
+
+def cut_off_points(sweep: Sweep) -> list[int]:
+    """Return the points that are cut off and are their own `first_alike`."""
+    points = map(sum, product(*(range(0, stride * size, stride) for stride, size in _axes(sweep))))
+    return [point for point in points if is_cut_off(sweep, point)]
+
+
+def _axes(sweep: Sweep) -> list[tuple[int, int]]:
+    """Return the stride and size of each axis that changes the events or the duration."""
+    return [
         (prod(later.size for later in sweep.axes[k + 1 :]), axis.size)
         for k, axis in enumerate(sweep.axes)
         if axis.changes(*_PARTS)
     ]
-    points = map(sum, product(*(range(0, stride * size, stride) for stride, size in axes)))
-    return axes, [point for point in points if is_cut_off(sweep, point)]

@@ -1,23 +1,39 @@
-"""Computes the statistics of `spark_batch.spark.statistics` without Spark, for the server, `read_sweep` and the figures."""
+"""Defines the statistics of a sweep's points and their paired differences, for Spark's tasks and for all other readers.
+
+In a column, None or NaN is a missing value. Sums are exact, so no digit depends on the machine or on how rows were divided.
+"""
 
 from array import array
-from collections.abc import Iterator, Mapping, Sequence
-from math import fsum, isnan, nan, sqrt
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from math import fsum, isfinite, isnan, nan, sqrt
+from typing import Any, NamedTuple
 
 from engine.run.measure.percentiles import percentile
-from engine.sweeps.folder import MIN_FOR_QUANTILES
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import declaration
 from engine.sweeps.student_t import half_width
+
+PAIR_COLUMNS = ("point_a", "point_b", "metric", "n", "mean", "ci95_low", "ci95_high")
+POINT_COLUMNS = (
+    "n", "mean", "sd", "ci95_low", "ci95_high", "min", "max", "q", "median_run", "worst_run", "unhealed",
+)  # fmt: skip
+MIN_FOR_QUANTILES = 5
+"""Quantiles of fewer values mean little."""
 
 
 def interval(values: Sequence[float]) -> dict[str, Any]:
     """Return the number of values, their mean and standard deviation, and the 95 % confidence interval of the mean."""
-    n = len(values)
-    mean = _sum(values) / n if n else None
-    if mean is None or n == 1:
-        return {"n": n, "mean": mean, "sd": None, "ci95_low": None, "ci95_high": None}
-    sd = sqrt(_sum([(x - mean) * (x - mean) for x in values]) / (n - 1))
+    if (n := len(values)) < 2:
+        return {
+            "n": n,
+            "mean": float(values[0]) if n else None,
+            "sd": None,
+            "ci95_low": None,
+            "ci95_high": None,
+        }
+    # The division could round the mean of equal values, which would then seem to vary.
+    mean = float(values[0]) if all(x == values[0] for x in values) else _sum(values) / n
+    sd = sqrt(_sum(array("d", ((x - mean) * (x - mean) for x in values))) / (n - 1))
     half = half_width(n, sd)
     return {"n": n, "mean": mean, "sd": sd, "ci95_low": mean - half, "ci95_high": mean + half}
 
@@ -35,21 +51,78 @@ def spread(values: Sequence[float]) -> dict[str, Any]:
 
 
 def distribution(runs: Sequence[int], column: Sequence[float | None]) -> dict[str, Any]:
-    """Return the `spread`, the percentiles and the median run of a column, ignoring missing values."""
-    by_run = {run: float(x) for run, x in zip(runs, column, strict=True) if x is not None}
-    values = sorted(by_run.values())
-    median, has_quantiles = percentile(values, 50) if values else nan, len(values) >= MIN_FOR_QUANTILES
-    return spread(values) | {
-        # `q` lists the percentiles 0 to 100, with six significant digits.
-        "q": [float(f"{percentile(values, k):.6g}") for k in range(101)] if has_quantiles else None,
-        "median_run": min(by_run, key=lambda run: (abs(by_run[run] - median), run), default=None),
+    """Return the `spread`, the percentiles 0 to 100 (`q`) and the median run of a column. `runs` are in ascending order."""
+    values = [float(x) for x in column if x is not None and not isnan(x)]
+    values.sort()
+    n, median_run = len(values), None
+    if n:
+        below, above = values[(n - 1) // 2], values[n // 2]
+        median = below + (above - below) / 2
+        # Only rounding makes one of the two middle values closer to the median. Otherwise the lowest run wins.
+        distances = [abs(x - median) if isfinite(median) else 0 for x in (below, above)]
+        median_run = runs[min(zip(distances, map(column.index, (below, above)), strict=True))[1]]
+    quantiles = [percentile(values, k) for k in range(101)] if n >= MIN_FOR_QUANTILES else None
+    return spread(values) | {"q": quantiles, "median_run": median_run}
+
+
+def described(
+    metric: str,
+    runs: Sequence[int],
+    column: Sequence[float | None],
+    failed: Sequence[object],
+    missing_is_unhealed: bool | None,
+) -> dict[str, Any]:
+    """Return the POINT_COLUMNS of one point and metric. `failed` tells for each run whether it has an error.
+
+    The worst run has the highest value, or the lowest where more is better. A run that never healed is worse than any
+    other, and the lowest run wins a tie. `unhealed` is None if `missing_is_unhealed` is unknown.
+    """
+    found, unhealed = distribution(runs, column), []
+    if missing_is_unhealed:
+        rows = zip(runs, column, failed, strict=True)
+        unhealed = [run for run, x, has_failed in rows if (x is None or isnan(x)) and not has_failed]
+    worst = found["min" if declaration(metric).better == "more" else "max"]
+    worst_run = unhealed[0] if unhealed else None if worst is None else runs[column.index(worst)]
+    return found | {
+        "worst_run": worst_run,
+        "unhealed": None if missing_is_unhealed is None else len(unhealed),
     }
+
+
+def for_json(statistics: Mapping[str, Any], names: Sequence[str]) -> dict[str, Any]:
+    """Return these statistics as summary.json has them: None unless finite, and quantiles with six digits."""
+
+    def value(x: Any) -> Any:
+        if isinstance(x, list):
+            return [float(f"{q:.6g}") for q in x] if all(map(isfinite, x)) else None
+        return None if isinstance(x, float) and not isfinite(x) else x
+
+    return {name: value(statistics[name]) for name in names}
+
+
+def paired(xs: Sequence[float], ys: Sequence[float]) -> dict[str, Any]:
+    """Return the `interval` of the differences y - x of two columns by repetition, without the pairs that have a NaN."""
+    return interval([y - x for x, y in zip(xs, ys, strict=False) if not (isnan(x) or isnan(y))])
+
+
+class Pairing(NamedTuple):
+    """The two attributes of a sweep that tell which runs form pairs."""
+
+    repetitions: int
+    compared: tuple[int, int] | None
+
+
+def later_rivals(sweep: Sweep | Pairing, point: int, end: int) -> range:
+    """Return the points between `point` and `end` that differ from it only on the compared axis."""
+    # The compared axis has `size` values, and the numbers of two neighbouring points on it differ by `stride`.
+    stride, size = sweep.compared or (1, 1)
+    return range(point + stride, min(point + (size - point // stride % size) * stride, end), stride)
 
 
 class Pairs:
     """Collects the runs of a sweep's points, and pairs the runs that differ only on the compared axis."""
 
-    def __init__(self, sweep: Sweep, metrics: Sequence[str]) -> None:
+    def __init__(self, sweep: Sweep | Pairing, metrics: Sequence[str]) -> None:
         self._sweep, self._metrics = sweep, metrics
         self._values: dict[int, list[array[float]]] = {}  # by point, metric and repetition; NaN: missing
 
@@ -57,20 +130,20 @@ class Pairs:
         """Add a point's rows, given as the column `run` and a column for each metric. Add points in ascending order."""
         if self._sweep.compared is None:
             return
-        repetitions = [run % self._sweep.repetitions for run in columns["run"]]
-        self._values[point] = [array("d", [nan]) * (max(repetitions) + 1) for _ in self._metrics]
+        count = self._sweep.repetitions
+        self._values[point] = [array("d", [nan]) * (max(columns["run"]) % count + 1) for _ in self._metrics]
         for metric, values in zip(self._metrics, self._values[point], strict=True):
-            for repetition, value in zip(repetitions, columns[metric], strict=True):
-                values[repetition] = nan if value is None else value
+            for run, value in zip(columns["run"], columns[metric], strict=True):
+                values[run % count] = nan if value is None else value
 
-    def differences(self) -> Iterator[dict[str, Any]]:
+    def differences(
+        self, is_wanted: Callable[[int, int], bool] = lambda a, b: True
+    ) -> Iterator[dict[str, Any]]:
         """Yield the `interval` of the paired differences b - a, for each metric and each two points a < b with pairs."""
-        # The compared axis has `size` values, and the numbers of two neighbouring points on it differ by `stride`.
-        (stride, size), end = self._sweep.compared or (1, 1), max(self._values, default=0) + 1
+        end = max(self._values, default=0) + 1
         for a, values_of_a in self._values.items():
-            later = range(a + stride, min(a + (size - a // stride % size) * stride, end), stride)
-            for b in filter(self._values.__contains__, later):
-                for metric, xs, ys in zip(self._metrics, values_of_a, self._values[b], strict=True):
-                    # Runs with the same seed form a pair. A pair with a missing value is left out.
-                    if differences := [y - x for x, y in zip(xs, ys, strict=False) if not isnan(y - x)]:
-                        yield {"point_a": a, "point_b": b, "metric": metric, **interval(differences)}
+            for b in later_rivals(self._sweep, a, end):
+                if b in self._values and is_wanted(a, b):
+                    for metric, xs, ys in zip(self._metrics, values_of_a, self._values[b], strict=True):
+                        if (found := paired(xs, ys))["n"]:
+                            yield {"point_a": a, "point_b": b, "metric": metric, **found}

@@ -13,7 +13,6 @@ from engine.sweeps import Folder, load_sweep
 from spark_batch.driver.job import Job
 from spark_batch.spark.java import JAVA_OPTIONS, class_archive, quoted
 from spark_batch.spark.session import Session, connect
-from spark_batch.spark.statistics import by_point, differences
 
 SWEEP = {
     "version": 1,
@@ -53,21 +52,12 @@ def main() -> int:
 
 
 def _load_classes(session: Session) -> None:
-    """Make Java load every class that sweeps need, by computing statistics and running a small sweep."""
+    """Make Java load every class that sweeps need, by running a small sweep."""
     session.warm_up()
     session.spark.range(1).mapInArrow(lambda batches: batches, "id long").collect()  # as on a cluster
-    column_expressions = (
-        "id as run",
-        "id % 4 as point",
-        "id % 3 as seed",
-        "cast(null as string) as error",
-        "1.0D * id as x",
-    )
     with tempfile.TemporaryDirectory() as folder:
-        session.spark.range(0, 24, 1, 2).selectExpr(*column_expressions).write.parquet(f"{folder}/rows")
-        rows = session.spark.read.parquet(f"{folder}/rows")
-        by_point(rows, ["x"]).write.parquet(f"{folder}/summary")
-        differences(rows, ["x"], 2, 2).collect()
+        session.spark.range(2).write.parquet(f"{folder}/rows")
+        session.spark.read.parquet(f"{folder}/rows").collect()  # as `ringcast.sweep` returns its rows
         sweep_folder = Folder(f"{folder}/sweep")
         sweep_folder.claim(load_sweep(SWEEP))
         Job(session, sweep_folder, "archive").play()

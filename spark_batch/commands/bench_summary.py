@@ -72,7 +72,12 @@ def summarise(session: Session, sweep: Sweep, tag: str) -> dict[str, float]:
             Summaries(session, sweep, folder, plan, tag).write_final(sweep.runs, 0)
             times = {"cpu_s": cpu_seconds() - before, "python_s": time.process_time() - python_before}
     costs = [(stage.executorCpuTime() / 1e9, stage.numCompleteTasks()) for stage in stages(session, tag)]
-    return {**times, "tasks_s": sum(seconds for seconds, _ in costs), "tasks": max(costs)[1], **peaks}
+    return {
+        **times,
+        "tasks_s": sum(seconds for seconds, _ in costs),
+        "tasks": max(costs, default=(0, 0))[1],
+        **peaks,
+    }
 
 
 def main(points: int, repetitions: int) -> None:

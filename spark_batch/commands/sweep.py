@@ -28,14 +28,11 @@ from spark_batch.driver.job import Job
 from spark_batch.driver.preparation import check_disk, extend_folder
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
-from spark_batch.driver.summary import rehearse
 from spark_batch.executor.plugins import check_transfer
 from spark_batch.executor.worker_state import load_code
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
 from spark_batch.store.folders import claimed, open_folder
-
-REHEARSAL_S = 10.0
 
 
 def add_options(parser: ArgumentParser) -> None:
@@ -130,11 +127,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         bar.close()
         raise
     job = Job(session, folder, "sweep", bar.show)
-    rehearsal = None
     try:
-        # Run the statistics query on dummy rows in the background, so that the real query is faster.
-        if is_new and session.local and sweep.metrics:
-            rehearsal = _prepare(lambda: rehearse(session, sweep))
         extend_folder(folder, sweep)
         keep_goal(folder, sweep.goal)
         job.play_until_ctrl_c()
@@ -150,9 +143,6 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         sys.stderr.write(f"error: {reason(error)}\n")
         return 1
     finally:
-        if rehearsal is not None:
-            with suppress(KeyboardInterrupt):
-                rehearsal.join(REHEARSAL_S)  # Spark logs an error if it stops during a query
         session.stop(exiting=True)
     bar.close()
     _print_outcome(sweep, folder)
@@ -173,16 +163,14 @@ def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
         sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
 
 
-def _prepare(work: Callable[[], object]) -> threading.Thread:
+def _prepare(work: Callable[[], object]) -> None:
     """Start warm-up work in a background thread. Its errors are ignored, because the job repeats it and reports them."""
 
     def attempt() -> None:
         with suppress(Exception):
             work()
 
-    thread = threading.Thread(target=attempt, name="preparation", daemon=True)
-    thread.start()
-    return thread
+    threading.Thread(target=attempt, name="preparation", daemon=True).start()
 
 
 def _is_complete(folder: Folder, sweep: Sweep) -> bool:

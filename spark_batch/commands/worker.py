@@ -34,8 +34,6 @@ from engine.sweeps import Folder
 from spark_batch.commands.json_lines import reserve_stdout, write_line
 from spark_batch.driver.job import Job
 from spark_batch.driver.progress import Progress
-from spark_batch.driver.summary import rehearse
-from spark_batch.executor.worker_state import parse_sweep
 from spark_batch.spark.errors import Cancelled, reason, without_tokens
 from spark_batch.spark.session import Session, connect
 
@@ -87,8 +85,6 @@ class Worker:
         def work() -> None:
             with suppress(Exception):  # the sweep will report the same error
                 self.session.warm_up(document, memory_mb)
-                if document and not self._jobs:
-                    rehearse(self.session, parse_sweep(document))
 
         self.session.thread(work, "warm up").start()
 

@@ -29,13 +29,18 @@ def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
 
 
 def upload(
-    spark: SparkSession, tables: Iterable[pa.Table], run: Run, *, replicated: bool = False
+    spark: SparkSession,
+    tables: Iterable[pa.Table],
+    run: Run,
+    *,
+    replicated: bool = False,
+    regroup: bool = True,
 ) -> DataFrame | None:
     """Upload tables with the same schema to Spark as one DataFrame. Return None if they have no rows.
 
     A single batch is part of the query. Of several, each goes to the executors' disks before the next is read. Spark
     deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`. If they are
-    `replicated`, a second executor keeps a copy.
+    `replicated`, a second executor keeps a copy. Without `regroup`, each table is a batch.
     """
     level = StorageLevel.DISK_ONLY_2 if replicated else StorageLevel.DISK_ONLY
 
@@ -51,7 +56,7 @@ def upload(
         return run(lambda: rows.localCheckpoint(eager=True, storageLevel=level))
 
     # Read two batches ahead, to find out whether there is more than one.
-    remaining_batches = batches(tables)
+    remaining_batches = batches(tables) if regroup else iter(tables)
     first_batches = list(islice(remaining_batches, 2))
     if len(first_batches) < 2:
         return frame(first_batches[0]) if first_batches else None

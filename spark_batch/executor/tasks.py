@@ -122,6 +122,33 @@ def table_task(table: str, document: str, program: Program | None, runs: Sequenc
     return run
 
 
+def statistics_task(program: Program | None, *arguments: Any) -> Task:
+    """Return a task that calls `results_of_blocks` with its input and the arguments."""
+
+    def run(batches: Iterator[Any]) -> Iterator[Any]:
+        # Spark calls this for each of many groups, and installing takes as long as the work on a group.
+        if program is not None and "spark_batch.executor.statistics" not in sys.modules:
+            install(program)
+        import pyarrow as pa
+
+        from spark_batch.executor.statistics import results_of_blocks
+
+        yield results_of_blocks(pa.Table.from_batches(batches), *arguments)
+
+    return run
+
+
+def for_groups(task: Task) -> Callable[[Any], Any]:
+    """Return a function for applyInArrow that runs the task on the table of a group."""
+
+    def run(table: Any) -> Any:
+        import pyarrow as pa
+
+        return pa.Table.from_batches(task(iter(table.to_batches())))
+
+    return run
+
+
 def warm_up_task(document: str, memory_mb: float | None = None) -> Task:
     """Return a task that only preloads the modules of other tasks, on workers that have Ringcast installed.
 

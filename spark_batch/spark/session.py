@@ -16,7 +16,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any, TypeVar
 
-lazy import pyarrow as pa
 lazy import pyspark
 lazy from pyspark import InheritableThread
 lazy from pyspark.sql import SparkSession
@@ -26,7 +25,6 @@ from spark_batch.spark import launch
 from spark_batch.spark.errors import spark_message, without_tokens
 from spark_batch.spark.masters import MasterWatch, check_master, is_local, is_sparks_own
 lazy from spark_batch.executor.tasks import Task, warm_up_task
-lazy from spark_batch.spark.statistics import by_point
 
 # PySpark says this when it connects and in `mapInArrow`, but Ringcast passes it only Arrow. `toPandas` still warns.
 warnings.filterwarnings(
@@ -181,24 +179,9 @@ class Session:
                         hosts.add(str(task.host()))
         return hosts
 
-    def compile_queries(self, compiled: bool) -> None:
-        """Tell Spark whether to compile the next queries or to interpret them, which is faster for few rows."""
-        if self.configurable:
-            self.spark.conf.set("spark.sql.codegen.factoryMode", "FALLBACK" if compiled else "NO_CODEGEN")
-            self.spark.conf.set("spark.sql.codegen.wholeStage", "true" if compiled else "false")
-
     def warm_up(self, document: str = "", memory_mb: float | None = None) -> None:
-        """Preload code, so that the next sweep starts sooner.
-
-        The workers load Ringcast's modules, and the cached code for the sweep `document`. If `document` is empty, Spark
-        also computes the statistics of a dummy row, which loads its own code for statistics.
-        """
-        self.compile_queries(False)
+        """Let the workers load Ringcast's modules and the cached code of the sweep `document`, so that it starts sooner."""
         self.collect(warm_up_task(document, memory_mb), self.slots, "id long")
-        if not document:
-            row = pa.table({"run": [0], "point": [0], "error": [""], "metric_of_none": [1.0]})
-            rows = self.spark.createDataFrame(row).coalesce(1)
-            by_point(rows, ["metric_of_none"], single_partition=True).toArrow()
 
     def thread(self, work: Callable[[], None], name: str) -> threading.Thread:
         """Return a new daemon thread, not yet started, that runs `work` and may use the session."""

@@ -135,9 +135,7 @@ def test_jobs_and_plans_carry_the_name_as_text_and_the_callers_description_stays
         assert context.getLocalProperty("spark.job.description") == "my work"
     finally:
         context.setJobDescription(None)
-    ours = {
-        f"Ringcast: {x} of {quoted}" for x in ("checking the workers", "trial runs", "runs", "statistics")
-    }
+    ours = {f"Ringcast: {x} of {quoted}" for x in ("checking the workers", "trial runs", "runs")}
     assert {text for job, text in descriptions().items() if job not in before} == {"my work", *ours}
     table.explain()
     assert f"MapInArrow Ringcast: nodes of {quoted}(" in capsys.readouterr().out

@@ -156,7 +156,7 @@ OLD_DEFINITIONS = (
         _up_to(9), "the healing after a fault storm or loss burst", f"{_HEALING_TIMES}|missed_while_healing",
         "If such faults lasted until the end of a run, Ringcast 3.0.0 and earlier reported a time of about 0 s or an "
         "unhealed run, although there is no healing time.",
-        applies=lambda sweep: bool(cut_off_points(sweep)[1]),
+        applies=lambda sweep: bool(cut_off_points(sweep)),
     ),
     OldDefinition(
         [9], "the misses during an outage", "missed_while_healing",

@@ -12,7 +12,7 @@ from engine.sweeps import load_sweep
 from engine.sweeps.axes import Steps, column
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.rows import Rows, row_columns
-from spark_batch.spark.statistics import POINT_COLUMNS
+from engine.sweeps.statistics import POINT_COLUMNS
 from tests.engine.sweeps.test_sweeps import BASE, sweep
 
 

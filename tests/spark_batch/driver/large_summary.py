@@ -10,6 +10,7 @@ import pytest
 
 from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.student_t import t95
+from spark_batch.driver import statistics
 from spark_batch.driver.summary import Summaries
 from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
 from spark_batch.spark.session import connect
@@ -17,9 +18,9 @@ from spark_batch.spark.session import connect
 METRICS = ("delivery_ratio", "delay_s", "hops", "bytes")
 
 
-def sweep_of(points, repetitions):
+def sweep_of(points, repetitions, *other_axes):
     base = {"version": 1, "topology": {"kind": "ring", "n": 6}, "protocol": {"name": "psvr"}, "duration_s": 4}
-    axes = [{"path": "topology.n", "values": list(range(5, 5 + points))}]
+    axes = [{"path": "topology.n", "values": list(range(5, 5 + points))}, *other_axes]
     fields = {"axes": axes, "compare": "topology.n", "repetitions": repetitions, "metrics": list(METRICS)}
     return load_sweep({"version": 1, "base": base, **fields})
 
@@ -54,9 +55,13 @@ def table_of(sweep, values):
     return pa.table([known.get(x.name, pa.nulls(len(run), x.type)) for x in schema], schema=schema)
 
 
+def plan_of(sweep):
+    return Plan.of(sweep.runs, 3_000, 3_000, 1)
+
+
 def summarise(session, sweep, values, path, tag="large"):
     """Return the rows of summary.parquet, and summary.json."""
-    out, plan, table = Folder(path), Plan.of(sweep.runs, 3_000, 3_000, 1), table_of(sweep, values)
+    out, plan, table = Folder(path), plan_of(sweep), table_of(sweep, values)
     out.claim(sweep)
     for number in range(plan.chunks):
         out.write_chunk(number, to_parquet(table[slice(*plan.chunk(number))], out.origin))
@@ -108,9 +113,10 @@ def check(session, points, repetitions, path, tag="large"):
     assert summary["differences"] == [roughly(pair) for pair in pairs]
 
 
-if __name__ == "__main__":  # with a master and a folder; the rows fill several batches and blocks
+if __name__ == "__main__":  # with a master and a folder; the rows fill several batches and groups
+    statistics.DIRECT_VALUES = 0
     started = connect(sys.argv[1])
     try:
-        check(started, 3, 25_000, sys.argv[2])
+        check(started, 3, 35_000, sys.argv[2])
     finally:
         started.stop()

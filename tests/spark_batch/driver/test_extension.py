@@ -23,7 +23,7 @@ from engine.sweeps.folder import chunk_name
 from ringcast._sweep_rows import read_rows
 from spark_batch import data_frame
 from spark_batch.commands import sweep as sweep_command
-from spark_batch.driver import job, summary
+from spark_batch.driver import job
 from spark_batch.executor.chunks import read_runs, to_parquet
 from spark_batch.executor.play import Player
 from spark_batch.spark import session as sessions
@@ -78,9 +78,6 @@ class InProcess:
         batches = task(iter([pa.RecordBatch.from_pydict({"id": range(size)})]))
         return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
 
-    def compile_queries(self, wanted):
-        pass
-
     def cancel(self, tag):
         pass
 
@@ -90,7 +87,7 @@ class InProcess:
 
 @pytest.fixture
 def simulated(monkeypatch):
-    """Run sweeps without Java and without statistics. The list collects the point and seed of each simulated run."""
+    """Run sweeps without Java. The list collects the point and seed of each simulated run."""
     runs, row = [], Player.row
 
     def recorded(player, run):
@@ -100,7 +97,6 @@ def simulated(monkeypatch):
 
     monkeypatch.setattr(Player, "row", recorded)
     monkeypatch.setattr(job, "check_workers", lambda *_, sweep_name: None)
-    monkeypatch.setattr(summary.Summaries, "_compute", lambda *_, **__: (None, []))
     monkeypatch.setattr(sessions, "connect", lambda *_: InProcess())
     monkeypatch.setattr(data_frame, "session_or_default", lambda _: InProcess())
     monkeypatch.setattr(data_frame, "_folder", lambda folder: folder)

@@ -10,7 +10,7 @@ import pytest
 from engine.sweeps import Folder, load_sweep
 from engine.sweeps.columns import COUNTS
 from engine.sweeps.rows import row_columns
-from spark_batch.driver import summary, upload
+from spark_batch.driver import statistics, upload
 from spark_batch.driver.job import Job
 from spark_batch.driver.partial_summaries import PartialSummaries
 from spark_batch.driver.progress import Progress
@@ -39,8 +39,7 @@ def test_a_sweep_on_spark_gives_the_same_rows_as_a_plain_loop(
     assert (progress[-1].done, progress[-1].failed, progress[-1].of) == (48, 12, 48)
     assert out.done
     check_summary(out, loop)
-    for few in ("UNCOMPILED_ROWS", "SINGLE_TASK_ROWS"):  # use the queries that are meant for many rows
-        monkeypatch.setattr(summary, few, 0)
+    monkeypatch.setattr(statistics, "DIRECT_VALUES", 0)
     monkeypatch.setattr(upload, "BATCH_VALUES", 400)  # points and pairs lie across batches
     plan = out.plan()
     assert plan is not None

@@ -1,6 +1,4 @@
-"""Tests Spark's statistics on rows for which the correct results are known."""
-
-import math
+"""Tests summaries on rows for which the correct results are known."""
 
 import pyarrow.parquet as pq
 import pytest
@@ -8,20 +6,18 @@ import pytest
 from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
 from engine.sweeps import Plan, load_sweep
+from spark_batch.driver import statistics, upload
 from spark_batch.driver import summary as summaries
-from spark_batch.driver import upload
 from spark_batch.driver.summary import Summaries
 from spark_batch.executor.chunks import to_parquet, to_table
-from spark_batch.spark.statistics import by_point
 from tests.known_rows import DOCUMENT, NAMES, ROWS, SWEEP, expected
-from tests.spark_batch.support import folder, sweep
+from tests.spark_batch.support import folder
 
 
-@pytest.mark.slow
-def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_recovered(session, tmp_path):
+def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_recovered(tmp_path):
     out = folder(tmp_path, SWEEP)
     out.write_chunk(0, to_parquet(to_table(SWEEP, ROWS)))
-    Summaries(session, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)
+    Summaries(None, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)
     table, summary = pq.read_table(out.path / "summary.parquet").to_pylist(), out.read_summary()
     assert len(table) == 4 * len(NAMES)
     for row in table:
@@ -32,8 +28,7 @@ def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_rec
         assert row["engine"] == summary["engine"] == ENGINE_VERSION
 
 
-@pytest.mark.slow
-def test_runs_whose_storm_lasts_until_the_end_are_not_unhealed(session, tmp_path):
+def test_runs_whose_storm_lasts_until_the_end_are_not_unhealed(tmp_path):
     storm = {"t": 0, "do": "storm", "link_flaps_per_s": 1, "duration_s": 2}
     axes = [{"path": "duration_s", "values": [9, 2]}, DOCUMENT["axes"][1]]
     stormy = load_sweep(
@@ -41,7 +36,7 @@ def test_runs_whose_storm_lasts_until_the_end_are_not_unhealed(session, tmp_path
     )
     out = folder(tmp_path, stormy)
     out.write_chunk(0, to_parquet(to_table(stormy, [row | {"duration_s": None} for row in ROWS])))
-    Summaries(session, stormy, out, Plan.of(20, 20, 20, 1), "storm").write_final(20, 4)
+    Summaries(None, stormy, out, Plan.of(20, 20, 20, 1), "storm").write_final(20, 4)
     without_spark = StoredRows(out, None, lambda path, names: pq.read_table(path, columns=names), ())
     for metric, counts in (("healed_s", [1, 1, 0, 0]), ("legitimate_s.ring", [1, 1, 1, 1])):
         assert [x["metrics"][metric]["unhealed"] for x in out.read_summary()["points"]] == counts
@@ -59,38 +54,20 @@ def test_a_multi_part_summary_is_correct_even_if_spark_loses_the_uploaded_rows_o
     out.write("summary.parquet/of-an-earlier-job.parquet", b"")
     monkeypatch.setattr(summaries, "MAX_POINTS", 3)
     monkeypatch.setattr(upload, "BATCH_VALUES", 9 * len(NAMES))
+    monkeypatch.setattr(statistics, "DIRECT_VALUES", 0)
     uploads = []
 
-    def lose_the_first(*arguments):
-        uploads.append(upload.upload(*arguments))
+    def lose_the_first(*arguments, **options):
+        uploads.append(upload.upload(*arguments, **options))
         if len(uploads) == 1:
             for stored in session.spark.sparkContext._jsc.getPersistentRDDs().values():
                 stored.unpersist(True)
         return uploads[-1]
 
-    monkeypatch.setattr(summaries, "upload", lose_the_first)
+    monkeypatch.setattr(statistics, "upload", lose_the_first)
     Summaries(session, SWEEP, out, plan, "parts").write_final(20, 4)
     assert len(uploads) == 3
     table, summary = pq.read_table(out.path / "summary.parquet").to_pylist(), out.read_summary()
     found = [(r["point"], r["metric"], r["n"], r["mean"], r["worst_run"], r["unhealed"]) for r in table]
     assert found == [(point, name, 3, 3.0, *expected(point, name)) for point in range(4) for name in NAMES]
     assert ([point["point"] for point in summary["points"]], summary["truncated"]) == ([0, 1, 2], True)
-
-
-@pytest.mark.slow
-def test_confidence_intervals_match_the_table_of_students_t_distribution(session):
-    table = {2: 12.7062, 20: 2.0930, 31: 2.0423, 34: 2.0345, 61: 2.0003, 121: 1.9799}
-    rows = [(run, n, None, float(run)) for n in (1, *table) for run in range(n)]
-    frame = session.spark.createDataFrame(rows, "run long, point long, error string, hops double")
-    single, *others = by_point(frame, ["hops"]).collect()
-    assert single.ci95_high is None
-    found = {row.n: (row.ci95_high - row.mean) * math.sqrt(row.n) / row.sd for row in others}
-    assert found == pytest.approx(table, abs=5e-5)
-
-
-@pytest.mark.slow
-def test_the_warm_up_query_computes_statistics_for_every_metric_of_the_sweep(session):
-    small = sweep()
-    rows = summaries.rehearse(session, small).to_pylist()
-    assert [(row["point"], row["metric"]) for row in rows] == [(p, m) for p in (0, 1) for m in small.metrics]
-    assert all(row["q"] == [row["point"]] * 101 for row in rows)

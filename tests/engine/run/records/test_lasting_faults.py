@@ -97,6 +97,6 @@ def test_a_sweep_knows_these_points_and_warns_about_their_earlier_results():
         return load_sweep({"version": 1, "base": document(STORM), "axes": axes})
 
     cut_off = LASTING + AT_THE_END
-    assert cut_off_points(sweep(cut_off + OTHERS))[1] == list(range(0, 2 * len(cut_off), 2))
+    assert cut_off_points(sweep(cut_off + OTHERS)) == list(range(0, 2 * len(cut_off), 2))
     assert "no healing time" in format_warning(format_numbered(9), ["healed_s"], sweep(cut_off))
     assert format_warning(format_numbered(9), ["healed_s"], sweep(OTHERS)) is None
