@@ -1,5 +1,6 @@
 """Implements `python -m spark_batch`, which the server and the `ringcast` command start for all work on Spark."""
 
+import atexit
 import gc
 import os
 import sys
@@ -26,9 +27,7 @@ def parser() -> ArgumentParser:
     add_options(commands.add_parser("calls", help="call the functions that standard input names"))
     text = "start or stop a small Spark cluster on this machine, for tests"
     cluster.add_options(commands.add_parser("cluster", help=text, description=text))
-    commands.add_parser(
-        "archive", help="write the class archive for quicker starts; takes half a minute, once"
-    )
+    commands.add_parser("archive", help="write the class archive for quicker starts; takes a minute, once")
     bench.add_options(commands.add_parser("bench", help="compare Spark with a pool of processes"))
     return top
 
@@ -37,6 +36,7 @@ def parser() -> ArgumentParser:
 def main() -> int:
     """Run a command. Return 0 on success, 2 for an error in the user's input, and 1 for an internal error."""
     gc.set_threshold(100_000, 20, 20)  # runs hold many objects for long: frequent collections only cost time
+    atexit.register(gc.freeze)  # the last collection would only free memory that the system takes back anyway
     args = parser().parse_args()
     try:
         match args.command:

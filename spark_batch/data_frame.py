@@ -9,6 +9,7 @@ import os
 import shutil
 import tempfile
 import warnings
+from collections.abc import Callable
 from contextlib import suppress
 from uuid import uuid4
 
@@ -31,18 +32,19 @@ from spark_batch.driver.upload import upload
 from spark_batch.executor.chunks import read_runs
 from spark_batch.executor.plugins import check_transfer
 from spark_batch.spark.errors import reason
+from spark_batch.spark.interrupts import quietly
 from spark_batch.spark.masters import is_local
 from spark_batch.spark.session import Session, borrow, check_version
 from spark_batch.spark.user_session import start_for_user
 from spark_batch.store.folders import claimed, open_folder
 
-_started: list[Session] = []
-"""The sessions that were started here. Their workers have this installation."""
+_sessions: list[Session] = []
+"""The sessions that sweeps have used, so that the workers of a local session are checked only once."""
 
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
-    check_transfer(sweep)
+    check_plugins(sweep, spark)
     folder = _folder(out)
     sweep = with_recorded_metrics(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
@@ -56,14 +58,31 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
             extend_folder(folder, sweep)
             keep_goal(folder, sweep.goal)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
+        except KeyboardInterrupt:
+            bar.close()
+            kept = "finished runs are kept" + (" until Python exits" if out is None else "")
+            raise quietly(f"stopped; {kept}: the same sweep with out={str(folder)!r} continues") from None
         finally:
             bar.close()
         for warning in sweep_warnings(sweep, folder.read_summary() or {}):
             warnings.warn(warning, stacklevel=3)
-        return _rows(session, sweep, folder).orderBy("run")
+        return rows_of(session, sweep, folder).orderBy("run")
 
 
-def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
+def check_plugins(sweep: Sweep, spark: SparkSession | None) -> None:
+    """Raise ScenarioError unless workers can load the sweep's plug-ins. This starts no Spark."""
+    session = _known(spark or (_active() if _sessions else None))
+    if session is None or not session.local:
+        check_transfer(sweep)
+        return
+
+    def in_worker(function: Callable[[], str]) -> str:
+        return session.collect(lambda _: function().encode(), 1)[0].decode()
+
+    check_transfer(sweep, in_worker)
+
+
+def rows_of(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
     """Return the rows in the folder as a DataFrame.
 
     A local Spark reads a local folder lazily where possible. Otherwise the rows are uploaded now.
@@ -116,19 +135,24 @@ def session_or_default(spark: SparkSession | None) -> Session:
     """
     check_version()
     if spark is None:
-        with suppress(PySparkRuntimeError):
-            spark = SparkSession.active()
+        spark = _active()
     # The caller has a SparkContext but no session, so create a session on that context.
     if spark is None and SparkContext._active_spark_context is not None:
         spark = SparkSession.builder.getOrCreate()
-    # Reuse the wrapper of a session that this module has started. Any other session is the caller's.
-    if spark is not None:
-        return next(
-            (started for started in _started if started.spark is spark and not started.is_stopped), None
-        ) or borrow(spark)
-    session = start_for_user()
-    _started.append(session)
+    if (session := _known(spark)) is None:
+        session = start_for_user() if spark is None else borrow(spark)
+        _sessions[:] = [*(x for x in _sessions if not x.is_stopped), session]
     return session
+
+
+def _active() -> SparkSession | None:
+    with suppress(PySparkRuntimeError):
+        return SparkSession.active()
+    return None
+
+
+def _known(spark: SparkSession | None) -> Session | None:
+    return next((x for x in _sessions if x.spark is spark and not x.is_stopped), None)
 
 
 def _play(job: Job) -> None:

@@ -14,9 +14,8 @@ lazy from pyspark.sql.pandas.types import from_arrow_schema
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
-from spark_batch.data_frame import session_or_default
+from spark_batch.data_frame import check_plugins, session_or_default
 from spark_batch.executor import tasks
-from spark_batch.executor.plugins import check_transfer
 from spark_batch.executor.run_order import in_run_order
 from spark_batch.executor.table_rows import arrow_schema
 from spark_batch.spark.session import WAITING, Session, spark_name
@@ -40,7 +39,7 @@ def lazy_table(
     _check(sweep)
     _check_partitions(partitions)
     numbers = chosen_runs(sweep, runs)
-    check_transfer(sweep)
+    check_plugins(sweep, spark)
     session, document = session_or_default(spark), json.dumps(sweep.plain)
     _wait_for_workers(session, sweep)
     ordered = None if runs is None else in_run_order(sweep, numbers)

@@ -2,10 +2,7 @@
 
 import os
 import sys
-import threading
 from argparse import SUPPRESS, ArgumentParser, Namespace
-from collections.abc import Callable
-from contextlib import suppress
 from pathlib import Path
 
 from engine.core.errors import ScenarioError
@@ -29,7 +26,6 @@ from spark_batch.driver.preparation import check_disk, extend_folder
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
 from spark_batch.executor.plugins import check_transfer
-from spark_batch.executor.worker_state import load_code
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
 from spark_batch.store.folders import claimed, open_folder
@@ -116,12 +112,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     def show(doing: str) -> None:
         bar.show(Progress(0, 0, sweep.runs, doing=doing))
 
-    is_new = not folder.begun
     try:
-        sessions.check_version()  # imports PySpark, so that the thread does not delay Java's start
-        # Load or compile the protocol's code in the background while Java starts.
-        if is_new:
-            _prepare(lambda: load_code(sweep))
         session = sessions.connect(args.master, settings, show)
     except BaseException:
         bar.close()
@@ -161,16 +152,6 @@ def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
     if is_extension:
         change = f"from {stored.runs:,} to {sweep.runs:,} runs"
         sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
-
-
-def _prepare(work: Callable[[], object]) -> None:
-    """Start warm-up work in a background thread. Its errors are ignored, because the job repeats it and reports them."""
-
-    def attempt() -> None:
-        with suppress(Exception):
-            work()
-
-    threading.Thread(target=attempt, name="preparation", daemon=True).start()
 
 
 def _is_complete(folder: Folder, sweep: Sweep) -> bool:

@@ -67,6 +67,8 @@ def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
     size_by_time = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
     # This size gives each slot four chunks; the double negation rounds the division up.
     size_by_slots = -(-sweep.runs // (4 * slots))
-    size = max(1, min(size_by_time, size_by_slots))
+    # But each chunk is a Spark job, which is not worth starting for less than the work of a first chunk.
+    size_by_slots = max(size_by_slots, first_size := max(1, round(FIRST_CHUNK_S / run_s)))
+    size = max(1, min(size_by_time, size_by_slots, -(-sweep.runs // slots)))
     # Each slot also gets two small chunks of about FIRST_CHUNK_S, which deliver the first results early.
-    return Plan.of(sweep.runs, size, max(1, min(size, round(FIRST_CHUNK_S / run_s))), 2 * slots)
+    return Plan.of(sweep.runs, size, min(size, first_size), min(2 * slots, -(-sweep.runs // size)))

@@ -16,8 +16,8 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from math import inf
-from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, sources
@@ -38,6 +38,8 @@ from spark_batch.spark.worker_check import check_workers
 from spark_batch.store.ownership import Ownership, owned
 
 TRYING = "trying some runs"
+GRACE_S = 3.0
+"""After Ctrl-C, local tasks get this long to stop by themselves, because Spark logs warnings for tasks that it kills."""
 
 
 class Job:
@@ -62,10 +64,14 @@ class Job:
         self.is_watched = on_summary is not None
         self._cancelled, self._ended = threading.Event(), threading.Event()
         self._latest = Progress(0, 0, 0)
+        self._lifeline = ""
 
-    def cancel(self) -> None:
-        """Cancel the job and wait until it has ended. `play` then raises Cancelled."""
+    def cancel(self, grace_s: float = 0.0) -> None:
+        """Cancel the job and wait until it has ended. `play` then raises Cancelled. Tasks are killed after `grace_s`."""
         self._cancelled.set()
+        with suppress(OSError), open(self._lifeline, "r+b") as lifeline:  # see `executor.lifeline`
+            lifeline.write(b"stop")
+        self._ended.wait(grace_s)
         while not self._ended.wait(0.05):
             self.session.cancel(self.tag)
 
@@ -92,6 +98,7 @@ class Job:
                 owned(self.folder, "job") as ownership,
                 tempfile.NamedTemporaryFile(prefix="ringcast-job-") as lifeline,
             ):
+                self._lifeline = lifeline.name
                 self._play(sweep, origin, ownership, lifeline.name)
         except Exception:
             # Cancelling makes Spark raise errors of its own, which are not failures.
@@ -118,7 +125,7 @@ class Job:
             while not ended.wait(0.2):  # on Windows, Ctrl-C does not interrupt a wait
                 pass
         except KeyboardInterrupt:
-            self.cancel()
+            self.cancel(GRACE_S if self.session.local and not self.session.configurable else 0.0)
             raise
         if errors:
             raise errors[0]
@@ -249,25 +256,17 @@ class Job:
         self, sweep: Sweep, runs: list[int], program: shipping.Program | None, lifeline: str
     ) -> Calibration:
         """Let a worker compile the sweep's code where necessary, and time some of these runs."""
-
-        def in_worker(step: str, argument: object) -> Any:
-            task = tasks.trial_task(
-                step, json.dumps(sweep.plain), program, lifeline, argument, self._memory_mb
-            )
-            task.__name__ = title = spark_name("trial runs", sweep.name)
+        titles, name = list[str](), spark_name("trial runs", sweep.name)
+        self._report_step(TRYING)
+        while True:
+            task = tasks.trial_task(json.dumps(sweep.plain), program, lifeline, titles, runs, self._memory_mb)
             self._stop_if_cancelled()
-            [(result,)] = self.session.run_tagged(
-                self.tag, lambda: self.session.collect(task, 1, tasks.TRIAL_SCHEMA), title=title
-            )
-            return json.loads(result)
-
-        self._report_step(TRYING)
-        titles = list[str]()
-        while sweep.method != "interpreted" and (title := in_worker("load_announced", titles)):
-            titles.append(title)
-            self._report_step(f"compiling {title}")
-        self._report_step(TRYING)
-        return Calibration(tuple(in_worker("time_runs", runs)))
+            [answer] = self.session.run_tagged(self.tag, partial(self.session.collect, task, 1), title=name)
+            self._stop_if_cancelled()
+            if not isinstance(result := json.loads(answer), str):
+                return Calibration(tuple(result))
+            titles.append(result)
+            self._report_step(f"compiling {result}")
 
     def _missing(self, sweep: Sweep, counter: ChunkCounter) -> Iterator[int]:
         """Return the numbers of the unfinished chunks, in the order in which they are simulated."""

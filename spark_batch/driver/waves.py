@@ -19,6 +19,7 @@ from spark_batch.driver.earlier_rows import EarlierRows
 from spark_batch.executor import tasks
 from spark_batch.executor.shipping import Program
 from spark_batch.spark.broadcast import broadcast
+from spark_batch.spark.errors import Cancelled
 from spark_batch.spark.session import Session, spark_name
 
 CHUNKS_PER_SLOT = 2
@@ -137,6 +138,10 @@ class Waves:
                     return
                 if error := running.wait():
                     raise error
+        except Cancelled:
+            while running.count:  # `Job.cancel` ends the waves
+                running.wait()
+            raise
         except Exception:
             running.cancel()
             raise
@@ -148,7 +153,10 @@ class Waves:
             task = self._task(chunks, [self._earlier.between(first, end) for _, first, end in chunks])
         else:
             task = self._task(chunks)
-        task.__name__ = self._title  # query plans show this name
-        collect = partial(self._session.collect, task, len(chunks), tasks.ROWS_SCHEMA)
-        for number, data in self._session.run_tagged(self._tag, collect, title=self._title):
-            store(number, bytes(data))
+        collect = partial(self._session.collect, task, len(chunks))
+        for number, data in zip(
+            wave, self._session.run_tagged(self._tag, collect, title=self._title), strict=True
+        ):
+            if not data:
+                raise Cancelled
+            store(number, data)

@@ -3,9 +3,10 @@
 A file is either complete or absent.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
@@ -37,8 +38,26 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
     rows = list(rows)
     schema = arrow_schema(sweep)
     failed = sum(row["error"] is not None for row in rows)
-    columns = {name: [row[name] for row in rows] for name in schema.names}
-    return pa.Table.from_pydict(columns, schema=schema.with_metadata({FAILED: str(failed)}))
+    columns = [_column([row[field.name] for row in rows], field.type) for field in schema]
+    return pa.Table.from_arrays(columns, schema=schema.with_metadata({FAILED: str(failed)}))
+
+
+def _column(values: Sequence[Any], kind: pa.DataType) -> pa.Array[Any]:
+    """Return the values as an Arrow array. `pa.array` would import pandas, which takes longer than a small sweep's runs."""
+    present = _bits(x is not None for x in values)
+    buffers: list[Any]
+    if kind == pa.string():
+        texts = [b"" if x is None else x.encode() for x in values]
+        buffers = [np.cumsum([0, *map(len, texts)], dtype=np.int32), b"".join(texts)]
+    elif kind == pa.bool_():
+        buffers = [_bits(map(bool, values))]
+    else:
+        buffers = [np.array([0 if x is None else x for x in values], str(kind))]
+    return pa.Array.from_buffers(kind, len(values), list(map(pa.py_buffer, [present, *buffers])))
+
+
+def _bits(values: Iterable[bool]) -> bytes:
+    return np.packbits(np.fromiter(values, bool), bitorder="little").tobytes()
 
 
 def play_runs(

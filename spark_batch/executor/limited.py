@@ -8,6 +8,7 @@ from typing import Any
 
 from engine.sweeps import Sweep
 from engine.sweeps.rows import Rows
+from spark_batch.executor.lifeline import clock
 from spark_batch.executor.memory import LimitedProcess
 from spark_batch.executor.play import NO_MEMORY, NO_RESULT, Player, Row
 from spark_batch.executor.worker_state import parse_sweep
@@ -25,7 +26,7 @@ class LimitedPlayer:
     """Like `Player`, but a run that needs more than `memory_mb` megabytes fails. With None, runs stay in this process."""
 
     def __init__(self, sweep: Sweep, memory_mb: float | None) -> None:
-        self._sweep, self._mb, self._player = sweep, memory_mb, Player(sweep)
+        self._sweep, self._mb, self._player = sweep, memory_mb, Player(sweep, clock)
         self._child: LimitedProcess | None = None
 
     def row(self, run: int) -> Row:

@@ -4,13 +4,21 @@ import json
 import os
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
 
-_TRIAL = "from spark_batch.executor.plugins import _try_to_adopt; _try_to_adopt()"
+_TRIAL = """
+import gc, sys
+gc.disable()
+from spark_batch.executor.plugins import adoption_problem
+problem = adoption_problem(sys.stdin.read())
+gc.freeze()
+sys.exit(f"\\n{problem}" if problem else 0)
+"""
 
 
 def pack(document: str) -> str:
@@ -23,33 +31,43 @@ def pack(document: str) -> str:
     )
 
 
-def check_transfer(sweep: Sweep) -> None:
-    """Raise ScenarioError unless a new process, which is what a worker is, can load the sweep's plug-ins."""
-    paths = [str(Path(__file__).resolve().parents[2]), *filter(None, [os.environ.get("PYTHONPATH")])]
+def check_transfer(sweep: Sweep, in_worker: Callable[[Callable[[], str]], str] | None = None) -> None:
+    """Raise ScenarioError unless another process can load the sweep's plug-ins.
+
+    That process is new, unless `in_worker` can call a function in a running worker, which is much quicker.
+    """
     if packed := pack(json.dumps({"plugins": sweep.plugins})):
-        trial = subprocess.run(
-            [sys.executable, "-P", "-c", _TRIAL],
-            input=packed.encode(),
-            env=os.environ | {"PYTHONPATH": os.pathsep.join(paths), "PYTHONUTF8": "1"},
-            capture_output=True,
-            check=False,
-        )
-        if trial.returncode:
+        cause = in_worker(lambda: adoption_problem(packed)) if in_worker else _problem_in_new_process(packed)
+        if cause:
             allowed = "code that imports only installed packages and its own modules"
-            problem = f"it cannot be sent to workers. {failure_cause(trial)}"
-            raise ScenarioError("protocol", ", ".join(sweep.plugins), allowed, problem)
+            raise ScenarioError(
+                "protocol", ", ".join(sweep.plugins), allowed, f"it cannot be sent to workers. {cause}"
+            )
 
 
-def _try_to_adopt() -> None:
-    """Load the packed plug-ins on the standard input. If that fails, exit with a line that gives the cause."""
-    for plugin in json.load(sys.stdin):
+def _problem_in_new_process(packed: str) -> str:
+    paths = [str(Path(__file__).resolve().parents[2]), *filter(None, [os.environ.get("PYTHONPATH")])]
+    trial = subprocess.run(
+        [sys.executable, "-P", "-c", _TRIAL],
+        input=packed.encode(),
+        env=os.environ | {"PYTHONPATH": os.pathsep.join(paths), "PYTHONUTF8": "1"},
+        capture_output=True,
+        check=False,
+    )
+    return failure_cause(trial) if trial.returncode else ""
+
+
+def adoption_problem(packed: str) -> str:
+    """Load the packed plug-ins. Return "", or one line that says why this has failed."""
+    for plugin in json.loads(packed):
         try:
             adopt(json.dumps([plugin]))
         except Exception as error:  # a pickle can raise any error
             why = str(error) if isinstance(error, ScenarioError) else f"{type(error).__name__}: {error}"
             if isinstance(error, ScenarioError) and error.path == "protocol":
                 why = "a value that it uses has changed since it was registered, or differs between processes"
-            sys.exit(f"\nA new process cannot load {plugin['name']}: {' '.join(why.split())}")
+            return f"A new process cannot load {plugin['name']}: {' '.join(why.split())}".removesuffix(".")
+    return ""
 
 
 def failure_cause(process: subprocess.CompletedProcess[bytes]) -> str:

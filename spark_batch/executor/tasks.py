@@ -11,8 +11,8 @@ from typing import Any
 from spark_batch.executor.plugins import pack
 from spark_batch.executor.shipping import Program, install, program_for
 
-ROWS_SCHEMA = "chunk long, parquet binary"
-TRIAL_SCHEMA = "result string"
+Call = Callable[[int], bytes]
+"""A function for `Session.collect`."""
 Task = Callable[[Iterator[Any]], Iterator[Any]]
 """A function for mapInArrow."""
 
@@ -32,68 +32,59 @@ def rows_task(
     origin: str = "",
     lifeline: str = "",
     memory_mb: float | None = None,
-) -> Callable[..., Task]:
+) -> Callable[..., Call]:
     """Return a factory for tasks that simulate chunks of a sweep, each chunk given as (number, first run, end).
 
-    A task takes indices into its chunks, and yields a row of ROWS_SCHEMA for each chunk. `program` is None if the workers
+    A task takes an index into its chunks, and returns that chunk's Parquet file. `program` is None if the workers
     have Ringcast installed. The sweep's plug-ins travel with the task. For `origin`, see `Folder.origin`.
-    The worker ends when the file `lifeline` vanishes, and `memory_mb` limits each run.
+    A task that is stopped through the file `lifeline` returns no bytes. `memory_mb` limits each run.
     """
     plugins = pack(document)
 
-    def task(chunks: Sequence[tuple[int, int, int]], earlier: Sequence[bytes] = ()) -> Task:
+    def task(chunks: Sequence[tuple[int, int, int]], earlier: Sequence[bytes] = ()) -> Call:
         """Return the task that simulates these chunks. `earlier` has the rows that are known already, for each chunk."""
 
-        def run(batches: Iterator[Any]) -> Iterator[Any]:
-            """Simulate each chunk whose index is in the batches, and yield its number and its Parquet file."""
+        def run(index: int) -> bytes:
             # On another machine, Ringcast's modules can be imported only after its code has been unpacked.
             if program is not None:
                 install(program)
-            import pyarrow as pa
-
             from spark_batch.executor.chunks import play_runs, to_parquet
-            from spark_batch.executor.lifeline import ended_without
+            from spark_batch.executor.lifeline import holding
             from spark_batch.executor.plugins import adopt
             from spark_batch.executor.worker_state import load_in_worker, parse_sweep
 
-            adopt(plugins)
-            for batch in batches:
-                for index in batch.column(0).to_pylist():
-                    number, first, end = chunks[index]
-                    with ended_without(lifeline):
-                        # With a limit, a child process simulates, and loads the code that it needs.
-                        sweep = load_in_worker(document) if memory_mb is None else parse_sweep(document)
-                        table = play_runs(sweep, first, end, earlier[index] if earlier else b"", memory_mb)
-                    yield pa.RecordBatch.from_pydict(
-                        {"chunk": [number], "parquet": [to_parquet(table, origin)]}
-                    )
+            _, first, end = chunks[index]
+            with holding(lifeline):
+                adopt(plugins)
+                # With a limit, a child process simulates, and loads the code that it needs.
+                sweep = load_in_worker(document) if memory_mb is None else parse_sweep(document)
+                table = play_runs(sweep, first, end, earlier[index] if earlier else b"", memory_mb)
+                return to_parquet(table, origin)
+            return b""
 
         return run
 
     return task
 
 
-def trial_task(step: str, document: str, program: Program | None, lifeline: str, *arguments: Any) -> Task:
-    """Return a task that calls the function `step` of `trial` with the sweep and the arguments, and yields its result."""
+def trial_task(document: str, program: Program | None, lifeline: str, *arguments: Any) -> Call:
+    """Return a task that calls `try_runs` with the sweep and the arguments, and returns its result as JSON."""
     plugins = pack(document)
 
-    def run(batches: Iterator[Any]) -> Iterator[Any]:
+    def run(_: int) -> bytes:
         if program is not None:
             install(program)
         import json
 
-        import pyarrow as pa
-
-        from spark_batch.executor import trial
-        from spark_batch.executor.lifeline import ended_without
+        from spark_batch.executor.lifeline import holding
         from spark_batch.executor.plugins import adopt
+        from spark_batch.executor.trial import try_runs
         from spark_batch.executor.worker_state import parse_sweep
 
-        adopt(plugins)
-        for _ in batches:
-            with ended_without(lifeline):
-                result = getattr(trial, step)(parse_sweep(document), *arguments)
-            yield pa.record_batch({"result": [json.dumps(result)]})
+        with holding(lifeline):
+            adopt(plugins)
+            return json.dumps(try_runs(parse_sweep(document), *arguments)).encode()
+        return b""
 
     return run
 
@@ -149,7 +140,7 @@ def for_groups(task: Task) -> Callable[[Any], Any]:
     return run
 
 
-def warm_up_task(document: str, memory_mb: float | None = None) -> Task:
+def warm_up_task(document: str, memory_mb: float | None = None) -> Call:
     """Return a task that only preloads the modules of other tasks, on workers that have Ringcast installed.
 
     Unless `document` is empty, the task also loads the cached code of that sweep. The sweep may never start,
@@ -157,23 +148,19 @@ def warm_up_task(document: str, memory_mb: float | None = None) -> Task:
     """
     plugins = pack(document)
 
-    def run(batches: Iterator[Any]) -> Iterator[Any]:
-        """Preload the code on this worker, and pass the batches through."""
+    def run(_: int) -> bytes:
         from contextlib import suppress
 
         with suppress(ImportError):
-            import pyarrow as pa
-
-            from spark_batch.executor.chunks import to_parquet
+            import spark_batch.executor.chunks  # noqa: F401
             from spark_batch.executor.plugins import adopt
             from spark_batch.executor.trial import load_announced
             from spark_batch.executor.worker_state import parse_sweep
 
-            to_parquet(pa.table({"run": [0]}))  # pyarrow imports pandas for its first table
             if document:
                 adopt(plugins)
                 load_announced(parse_sweep(document), [], memory_mb)
-        yield from batches
+        return b""
 
     return run
 

@@ -20,6 +20,13 @@ class _Unannounced(Interruption):
     """Code would be compiled that the user has not been told about."""
 
 
+def try_runs(
+    sweep: Sweep, titles: Sequence[str], runs: Sequence[int], memory_mb: float | None = None
+) -> str | list[float]:
+    """Return the title of the next protocol that must be compiled, or else the durations of some of these runs."""
+    return load_announced(sweep, titles, memory_mb) or time_runs(sweep, runs, memory_mb)
+
+
 def load_announced(sweep: Sweep, titles: Sequence[str], memory_mb: float | None = None) -> str | None:
     """Load the sweep's code, and compile that of the protocols with these titles where necessary.
 
@@ -53,7 +60,6 @@ def _load(player: Player, name: str, run: int, titles: Sequence[str]) -> str | N
 
 def time_runs(sweep: Sweep, runs: Sequence[int], memory_mb: float | None = None) -> list[float]:
     """Return the durations of the first, the last and some more of these runs, in about a quarter of a second in total."""
-    load_announced(sweep, [], memory_mb)  # another worker may have compiled the code
     player, seconds = LimitedPlayer(sweep, memory_mb), list[float]()
     first, *others = dict.fromkeys(runs)
     begin = time.perf_counter()

@@ -13,7 +13,7 @@ from typing import Any
 lazy from pyspark import cloudpickle
 
 from engine.sweeps.damage import checksum
-from spark_batch.executor.tasks import Task
+from spark_batch.executor.tasks import Call, Task
 from spark_batch.spark.session import Session
 
 SMALL_BYTES = 200_000
@@ -21,7 +21,7 @@ SMALL_BYTES = 200_000
 
 
 @contextmanager
-def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Callable[..., Task]]:
+def broadcast[T: (Call, Task)](session: Session, make_task: Callable[..., T]) -> Iterator[Callable[..., T]]:
     """Yield a replacement for `make_task` whose tasks are small, because workers fetch the pickled `make_task` only once.
 
     Yield `make_task` itself if it is small, or if a Connect server refuses the upload.
@@ -36,11 +36,11 @@ def broadcast(session: Session, make_task: Callable[..., Task]) -> Iterator[Call
         else:
             fetch = stack.enter_context(_as_variable(session, data))
 
-        def make_small_task(*arguments: Any) -> Task:
-            def run(batches: Iterator[Any]) -> Iterator[Any]:
+        def make_small_task(*arguments: Any) -> Any:
+            def run(given: Any) -> Any:
                 """Fetch `make_task` on the worker, build the real task with it, and run that task."""
                 assert fetch is not None
-                yield from pickle.loads(fetch())(*arguments)(batches)  # noqa: S301 (from the driver)
+                return pickle.loads(fetch())(*arguments)(given)  # noqa: S301 (from the driver)
 
             return run
 

@@ -1,9 +1,27 @@
-"""Keeps Ctrl-C in a call of Ringcast from cancelling the other jobs of the user's Spark session."""
+"""Keeps Ctrl-C in a call of Ringcast from cancelling the user's other Spark jobs, and from printing a traceback."""
 
 import signal
+import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
+from types import TracebackType
+
+
+def quietly(message: str) -> KeyboardInterrupt:
+    """Print a line, and return a KeyboardInterrupt for which neither Python nor IPython prints a traceback."""
+    sys.stderr.write(f"{message}\n")
+    interrupt, hook = KeyboardInterrupt(message), sys.excepthook
+    vars(interrupt)["_render_traceback_"] = list
+    if not hasattr(hook, "is_ringcasts"):
+
+        def skip_ours(kind: type[BaseException], error: BaseException, trace: TracebackType | None) -> None:
+            if vars(error).get("_render_traceback_") is not list:
+                hook(kind, error, trace)
+
+        vars(skip_ours)["is_ringcasts"] = True
+        sys.excepthook = skip_ours
+    return interrupt
 
 
 @contextmanager

@@ -19,12 +19,13 @@ from typing import Any, TypeVar
 lazy import pyspark
 lazy from pyspark import InheritableThread
 lazy from pyspark.sql import SparkSession
+lazy from pyspark.sql.functions import udf
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark import launch
 from spark_batch.spark.errors import spark_message, without_tokens
 from spark_batch.spark.masters import MasterWatch, check_master, is_local, is_sparks_own
-lazy from spark_batch.executor.tasks import Task, warm_up_task
+lazy from spark_batch.executor.tasks import Call, warm_up_task
 
 # PySpark says this when it connects and in `mapInArrow`, but Ringcast passes it only Arrow. `toPandas` still warns.
 warnings.filterwarnings(
@@ -77,8 +78,8 @@ class Session:
     """Wraps a SparkSession so that sweeps can use classic Spark and Spark Connect alike.
 
     `master` is the master's URL without tokens. `local` means that everything runs in this installation.
-    `borrowed` means that somebody else started the session: its workers may lack our code, and its settings and pools
-    are not `configurable`. `submitted` means that `spark-submit` started it.
+    `borrowed` means that somebody else started the session, so its settings and pools are not `configurable`.
+    `submitted` means that `spark-submit` started it. Only `check_workers` can find out that such a session is `local`.
     """
 
     def __init__(
@@ -135,32 +136,29 @@ class Session:
         if self.configurable:
             context.setLocalProperty("spark.scheduler.pool", f"{tag} {pool}".strip())
         context.setJobGroup(tag, title or tag, interruptOnCancel=True)
-        return action()
+        context.addJobTag(tag)  # Spark logs a warning if a cancelled group has no job, but not for a tag
+        try:
+            return action()
+        finally:
+            with suppress(Exception):  # Spark may have died, which the action's error tells
+                context.removeJobTag(tag)
 
-    def collect(self, task: Task, count: int, schema: str) -> list[Any]:
-        """Run a task for each index below `count`, and return the rows as tuples.
+    def collect(self, task: Call, count: int) -> list[bytes]:
+        """Run a task for each index below `count`, and return the results in this order.
 
-        A local session uses an RDD, which needs no query plan: its tasks start while Java is still loading Spark SQL.
+        Only Spark Connect needs a query for this. An RDD saves Java from loading Spark SQL and from planning.
         """
-        if not self.local:
-            return self.spark.range(0, count, 1, count).mapInArrow(task, schema).collect()
-
-        def rows(index: int) -> list[tuple[Any, ...]]:
-            """Run the task for one index, and return its rows as tuples."""
-            import pyarrow as pa
-
-            # Give the task the same input as mapInArrow would: one Arrow batch with the index.
-            batches = task(iter([pa.record_batch({"id": [index]})]))
-            return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
-
-        return self.spark.sparkContext.parallelize(range(count), count).flatMap(rows).collect()
+        if not self.connect:
+            return self.spark.sparkContext.parallelize(range(count), count).map(task).collect()
+        results = self.spark.range(0, count, 1, count).select(udf(task, "binary", useArrow=False)("id"))
+        return [bytes(row[0]) for row in results.collect()]
 
     def cancel(self, tag: str) -> None:
         """Stop what runs under this tag. Repeat until it has ended: a cancel before the action starts has no effect."""
         if self.connect:
             self.spark.interruptTag(tag)
         else:
-            self.spark.sparkContext.cancelJobGroup(tag)
+            self.spark.sparkContext.cancelJobsWithTag(tag)
 
     def failed_hosts(self, tag: str) -> set[str]:
         """The hosts on which tasks under this tag have failed, as far as Spark tells. A Connect server does not."""
@@ -181,7 +179,7 @@ class Session:
 
     def warm_up(self, document: str = "", memory_mb: float | None = None) -> None:
         """Let the workers load Ringcast's modules and the cached code of the sweep `document`, so that it starts sooner."""
-        self.collect(warm_up_task(document, memory_mb), self.slots, "id long")
+        self.collect(warm_up_task(document, memory_mb), self.slots)
 
     def thread(self, work: Callable[[], None], name: str) -> threading.Thread:
         """Return a new daemon thread, not yet started, that runs `work` and may use the session."""

@@ -1,6 +1,6 @@
 """Waits until a cluster provides workers, and checks that their Python and its packages can run a sweep.
 
-The check is a plain Python function on every slot: `mapInArrow` would itself need the packages that it looks for. Where
+The check is a plain Python function on every slot, which needs none of the packages that it looks for. Where
 Python does not start or has another version, Spark fails before the function runs, and its error tells why.
 """
 
@@ -13,11 +13,10 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-lazy from pyspark.sql.functions import udf
-
 from engine.core.errors import ScenarioError
+from spark_batch.executor import shipping
 from spark_batch.spark.errors import Cancelled
-from spark_batch.spark.masters import MasterWatch
+from spark_batch.spark.masters import MasterWatch, is_local
 from spark_batch.spark.session import WAITING, Session, spark_name
 
 PACKAGES = {
@@ -120,28 +119,34 @@ def _supervise(
 
 
 def _check_slots(session: Session, tag: str, slots: int) -> None:
-    """Inspect the workers with one task for each slot, and raise WorkerError if a Python or a package is unsuitable."""
-    inspect = udf(
-        _inspector({name: module for name, (module, _) in PACKAGES.items()}), "string", useArrow=False
-    )
+    """Inspect the workers with one task for each slot, and raise WorkerError if a Python or a package is unsuitable.
+
+    Mark the session as `local` if its workers turn out to import this installation of Ringcast.
+    """
+    inspect = _inspector({name: module for name, (module, _) in PACKAGES.items()}, shipping.PACKAGES)
     try:
-        rows = session.spark.range(0, slots, 1, slots).select(inspect("id")).collect()
+        workers = list(map(json.loads, session.collect(inspect, slots)))
     except Exception as error:
         if problem := python_problem(error, lambda: session.failed_hosts(tag)):
             raise problem from error
         raise
-    check_packages(json.loads(row[0]) for row in rows)
+    check_packages(workers)
+    ours = [str(shipping.ROOT / name / "__init__.py") for name in shipping.PACKAGES]
+    session.local = (
+        is_local(session.master) and not session.connect and all(x["files"] == ours for x in workers)
+    )
 
 
-def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
-    """Return a function that describes a worker's host, Python and package versions as JSON.
+def _inspector(modules: Mapping[str, str], our_packages: Iterable[str]) -> Callable[[int], bytes]:
+    """Return a function that describes a worker's host, Python, package versions and files of `our_packages` as JSON.
 
     The function is pickled by value, and imports nothing from Ringcast.
     """
 
-    def inspect(_: int) -> str:
-        import importlib
+    def inspect(_: int) -> bytes:
+        import importlib.util
         import json
+        import os
         import socket
         import sys
 
@@ -153,8 +158,10 @@ def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
                 # An empty text means that the package is not installed; any other text says why its import failed.
                 missing = isinstance(error, ModuleNotFoundError) and error.name == module
                 faults[name] = "" if missing else " ".join(str(error).split())[:150] or repr(error)
-        place = {"host": socket.gethostname(), "python": sys.executable}
-        return json.dumps({**place, "versions": versions, "faults": faults})
+        specs = map(importlib.util.find_spec, our_packages)
+        files = [spec and spec.origin and os.path.realpath(spec.origin) for spec in specs]
+        place = {"host": socket.gethostname(), "python": sys.executable, "files": files}
+        return json.dumps({**place, "versions": versions, "faults": faults}).encode()
 
     return inspect
 

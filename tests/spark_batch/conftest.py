@@ -21,7 +21,7 @@ def session() -> Iterator[Session]:
         made = connect("local[2]")
     for_programs = Session(made.spark, made.master)
     for_programs.configurable = False
-    with patch.object(data_frame, "_started", [for_programs]):
+    with patch.object(data_frame, "_sessions", [for_programs]):
         yield made
     made.stop()
 
@@ -29,7 +29,7 @@ def session() -> Iterator[Session]:
 @pytest.fixture
 def borrowed(session: Session, monkeypatch: pytest.MonkeyPatch) -> Session:
     """The same session, which `ringcast.sweep` takes for the caller's own session during this test."""
-    monkeypatch.setattr(data_frame, "_started", [])
+    monkeypatch.setattr(data_frame, "_sessions", [])
     return session
 
 

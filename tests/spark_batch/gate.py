@@ -41,9 +41,9 @@ def main(file, where):
         make = rows_task(*arguments)
 
         def task(chunks):
-            def run(batches):
+            def run(index):
                 wait([number for number, _, _ in chunks])
-                return make(chunks)(batches)
+                return make(chunks)(index)
 
             return run
 

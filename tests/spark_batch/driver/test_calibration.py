@@ -33,7 +33,6 @@ def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.
 
     monkeypatch.setattr(trial, "LimitedPlayer", Player)
     monkeypatch.setattr(calibration, "load_code", lambda of: of)
-    monkeypatch.setattr(trial, "needed_code", lambda of: {})
     monkeypatch.setattr(trial, "time", SimpleNamespace(perf_counter=lambda: now))
     return calibration.calibrate(sweep()), played
 

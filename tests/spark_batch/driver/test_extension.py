@@ -9,7 +9,6 @@ from argparse import ArgumentParser
 from itertools import count
 from types import SimpleNamespace
 
-import pyarrow as pa
 import pytest
 from pyarrow import fs
 
@@ -74,9 +73,8 @@ class InProcess:
     def run_tagged(self, tag, action, title):
         return action()
 
-    def collect(self, task, size, schema):
-        batches = task(iter([pa.RecordBatch.from_pydict({"id": range(size)})]))
-        return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
+    def collect(self, task, size):
+        return list(map(task, range(size)))
 
     def cancel(self, tag):
         pass
@@ -100,7 +98,7 @@ def simulated(monkeypatch):
     monkeypatch.setattr(sessions, "connect", lambda *_: InProcess())
     monkeypatch.setattr(data_frame, "session_or_default", lambda _: InProcess())
     monkeypatch.setattr(data_frame, "_folder", lambda folder: folder)
-    monkeypatch.setattr(data_frame, "_rows", lambda *_: SimpleNamespace(orderBy=str))
+    monkeypatch.setattr(data_frame, "rows_of", lambda *_: SimpleNamespace(orderBy=str))
     return runs
 
 

@@ -99,10 +99,10 @@ def test_the_process_that_compiles_for_other_machines_is_limited_and_ends_at_a_c
 
 WATCHER = """
 import os, sys, threading
-from spark_batch.executor.lifeline import ended_without
-with ended_without(sys.argv[1] + " on another machine"):
+from spark_batch.executor.lifeline import holding
+with holding(sys.argv[1] + " on another machine"):
     print("unwatched", flush=True)
-with ended_without(sys.argv[1]):
+with holding(sys.argv[1]):
     os.remove(sys.argv[1])
     threading.Event().wait()
 """

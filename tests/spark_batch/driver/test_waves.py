@@ -12,7 +12,6 @@ from spark_batch.driver import upload
 from spark_batch.driver.progress import ChunkCounter
 from spark_batch.driver.waves import Waves, wave_shape
 from spark_batch.spark.errors import reason
-from spark_batch.spark.session import borrow
 from tests.spark_batch.support import folder, sweep
 
 SWEEP = sweep(axes=[], compare=None, repetitions=7)
@@ -58,23 +57,19 @@ def test_upload_batches_read_their_source_tables_lazily(monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("borrowed", [False, True])
-def test_tasks_give_the_same_rows_and_errors_with_and_without_spark_sql(session, borrowed):
-    used = borrow(session.spark) if borrowed else session
-    assert used.collect(lambda batches: batches, 3, "id long") == [(0,), (1,), (2,)]
+def test_tasks_give_their_results_in_order_and_their_errors_in_one_line(session):
+    assert session.collect(lambda index: bytes([index]), 3) == [b"\0", b"\1", b"\2"]
     with pytest.raises(Exception, match="ZeroDivisionError") as failed:
-        used.collect(lambda batches: 1 / 0, 1, "id long")
+        session.collect(lambda index: 1 / 0, 1)
     assert reason(failed.value) == "Python worker: ZeroDivisionError: division by zero"
 
 
 @pytest.mark.slow
 def test_python_workers_have_no_zip_archives_on_their_import_path(session):
-    def archives(batches):
-        yield pa.record_batch(
-            {"n": [sum(isinstance(x, zipimporter) for x in sys.path_importer_cache.values())]}
-        )
+    def archives(_):
+        return bytes([sum(isinstance(x, zipimporter) for x in sys.path_importer_cache.values())])
 
-    assert session.collect(archives, 1, "n long") == [(0,)]
+    assert session.collect(archives, 1) == [b"\0"]
 
 
 def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_path, monkeypatch):

@@ -91,7 +91,7 @@ def test_large_task_code_is_broadcast_once_for_all_spark_jobs_of_a_sweep(session
 
     def padded(*arguments):
         make = rows_task(*arguments)
-        return lambda chunks: lambda batches: make(chunks)(batches) if padding else None
+        return lambda chunks: lambda index: make(chunks)(index) if padding else None
 
     monkeypatch.setattr(tasks, "rows_task", padded)
     files, counts = Path(session.spark.sparkContext._temp_dir), []
