@@ -123,7 +123,7 @@ def prepare_spark() -> None:
         run_logged([PYTHON, "-m", "spark_batch", "archive"], log, environment())
 
     with alone():
-        label = "Preparing Spark for fast starts (half a minute, once)"
+        label = "Preparing Spark for fast starts (a minute, once)"
         step(label, key, log.with_suffix(".stamp"), log, archive)
 
 
