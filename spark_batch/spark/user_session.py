@@ -25,6 +25,13 @@ from spark_batch.spark.masters import check_master, is_local, is_on_this_machine
 from spark_batch.spark.session import DEFAULT_MASTER, Session, connect
 
 LOOPBACK = ("127.0.0.1", "localhost", "::1")
+LATE_COMPILING = (
+    "-XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3CompileThreshold=20000 "
+    "-XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 "
+    "-XX:Tier4BackEdgeThreshold=800000"
+)
+"""Java's thresholds for compiling a method, times 10, and for optimising it, times 20. With the defaults, compiling takes
+half of Spark's start. `JAVA_OPTIONS` would never optimise, but the loops of a user's large query reach these at once."""
 CONNECT_STATE = ("SPARK_CONNECT_MODE_ENABLED", "SPARK_CONNECT_AUTHENTICATE_TOKEN", "SPARK_LOCAL_REMOTE")
 """The variables that PySpark sets for a Connect session, which needs them as long as it runs."""
 
@@ -104,7 +111,7 @@ def _stop_java() -> None:
 
 def _java_options() -> str:
     """Return options that make Java start quietly and sooner. Spark puts the user's options and settings after them."""
-    options = ["-Dspark.ui.showConsoleProgress=false"]  # a sweep has its own progress bar
+    options = [LATE_COMPILING, "-Dspark.ui.showConsoleProgress=false"]  # a sweep has its own progress bar
     log_configs = Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf").glob("log4j2*")
     if all(file.suffix == ".template" for file in log_configs):  # every Spark comes with a template
         log_config = Path(__file__).absolute().with_name("log4j2.properties")
