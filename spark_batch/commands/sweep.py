@@ -8,6 +8,7 @@ from pathlib import Path
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
+from engine.registry import check_used
 from engine.sweeps import Folder, Sweep, checks, load_sweep, sweep_id
 from engine.sweeps.automatic import automatic_text
 from engine.sweeps.extension import extends, sweep_to_claim
@@ -57,6 +58,8 @@ def run(args: Namespace) -> int:
     """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
     text, note = decoded(_read(args.file, args.examples), "sweep")
     sweep = load_sweep(text, "sweep")
+    remedy = '{{"name": "{}"}} as a value of the axis protocol, or as the protocol of base'
+    check_used(args.plugin, sweep.protocol_names, remedy)
     if note:
         sys.stderr.write(f"warning: {note}\n")
     _print_foreseen(sweep, dry_run=args.dry_run)
