@@ -23,7 +23,7 @@ from engine.scenario.true_coordinates import with_relative_moves
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.columns import check_axis_names
-from engine.sweeps.goal import GOAL_SEEDS, MetricName, SweepGoal
+from engine.sweeps.goal import GOAL_SEEDS, MetricName, SweepGoal, with_goal_seeds
 from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import MOST_METRICS
@@ -81,10 +81,8 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     tree = plain_tree(data, what)
     if not isinstance(tree, dict):
         raise ScenarioError(what, tree, "an object with version, base, axes, …", "not a sweep document")
-    if tree.get("goal") is not None and not checked:
-        tree = {"repetitions": GOAL_SEEDS} | tree
     # Normalise the spelling of protocol names first, so that equal sweeps get equal documents.
-    document = _respelt(_validate(tree))
+    document = _respelt(_validate(tree if checked else with_goal_seeds(tree)))
     axes = build_axes(document.axes)
     # The document keeps the names of removed metrics, because the id of a stored sweep is its hash.
     measured, _ = metrics.measured(document.metrics, routes=document.method == "routes")

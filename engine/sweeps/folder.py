@@ -38,6 +38,7 @@ from engine.sweeps.earlier.formats import Format, format_numbered
 from engine.sweeps.earlier.stored_metrics import with_stored_metrics
 from engine.sweeps.earlier.total_energy import with_total_energy
 from engine.sweeps.files import Files, LocalFiles
+from engine.sweeps.goal import with_goal_seeds
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import check_declared
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
@@ -289,6 +290,10 @@ class Folder:
     def sweep(self) -> Sweep:
         """Load the sweep in this folder. Raises: ScenarioError"""
         sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
+        # Only the user's own sweep.json has a goal, and it means what it would mean anywhere else.
+        with suppress(DamagedFile):
+            if sweep.goal and not (self.begun and self.format.lacks_goal_seeds):
+                sweep = load_sweep(with_goal_seeds(json.loads(self._read_document())), checked=True)
         check_declared(sweep.metrics)
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable

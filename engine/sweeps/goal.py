@@ -87,6 +87,11 @@ def with_goal(canonical: dict[str, Any], goal: SweepGoal | None) -> dict[str, An
     return canonical | {"repetitions": canonical.get("repetitions", 1), "goal": goal.plain}
 
 
+def with_goal_seeds(document: dict[str, Any]) -> dict[str, Any]:
+    """Return a sweep document that a user has written, with the default seeds of a goal if it has a goal."""
+    return document if document.get("goal") is None else {"repetitions": GOAL_SEEDS} | document
+
+
 def load_goal(data: bytes | str | Mapping[str, Any]) -> SweepGoal:
     """Load a goal that is given apart from a sweep document. Raises: ScenarioError"""
     goal: SweepGoal = load_part(SweepGoal, plain_tree(data, "goal"), "goal")

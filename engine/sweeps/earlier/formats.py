@@ -27,6 +27,7 @@ class Format:
     lacks_named_warnings: bool = False  # its warnings name points by their paths
 
     # How the rows are read and exported.
+    lacks_goal_seeds: bool = False  # a goal did not change the default of `repetitions`
     has_removed_metrics: bool = False  # see `removed_metrics`
     lacks_all_transmissions: bool = False  # among the default metrics
     exports_total_energy: bool = False  # as the sum of its parts, although the document does not list it
@@ -37,7 +38,7 @@ class Format:
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_9 = replace(CURRENT, number=9, judges_lasting_faults=True)
+_9 = replace(CURRENT, number=9, lacks_goal_seeds=True, judges_lasting_faults=True)
 _8 = replace(_9, number=8, lacks_named_warnings=True, has_removed_metrics=True)
 _7 = replace(
     _8, number=7, lacks_metric_standings=True, lacks_all_transmissions=True, exports_total_energy=True

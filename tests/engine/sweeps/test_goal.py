@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import json
+
 import pytest
 
 from engine.core.errors import ScenarioError
@@ -98,3 +100,13 @@ def test_a_sweep_with_a_goal_grows_by_a_protocol_that_has_other_default_metrics(
     )
     assert {*small.metrics} < {*large.metrics}
     assert growth(small, large).point(0) == 1
+
+
+def test_a_users_own_sweep_json_gets_the_seeds_of_a_goal_unless_an_earlier_release_ran_it(tmp_path):
+    document = sweep_with(BYTES).with_goal
+    del document["repetitions"]
+    (tmp_path / "sweep.json").write_text(json.dumps(document))
+    assert not Folder(tmp_path).claim(load_sweep(document))
+    (tmp_path / "versions.json").write_text('{"format": 9, "engine": "3.0.0"}')
+    (tmp_path / "plan.json").write_text("{}")
+    assert Folder(tmp_path).sweep().repetitions == 1
