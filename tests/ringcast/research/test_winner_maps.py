@@ -8,6 +8,7 @@ from backend.settings import ROOT
 from engine import ENGINE_VERSION
 from engine.sweeps import load_sweep
 from engine.sweeps.decision.decide import decide
+from engine.sweeps.goal import GOAL_SEEDS
 from ringcast.research import winner_maps as maps
 from ringcast.research.winner_maps import BYTES, IDEAL, IEEE, MAPS, RADIOS, SHORTCUTS, UNSTABLE, stored, wins
 from spark_batch.executor.play import Player
@@ -23,6 +24,7 @@ def verdicts(name, radio):
 @pytest.mark.parametrize("name", MAPS)
 def test_every_protocol_has_the_same_choice_of_timers(name):
     timers = {}
+    assert maps.document(name, IDEAL)["repetitions"] == GOAL_SEEDS
     for value in maps.document(name, IDEAL)["axes"][-1]["values"]:
         params = {key.replace("exchange_s", "lease_s"): x for key, x in value["params"].items()}
         timers.setdefault(value["name"], []).append(params)
@@ -83,8 +85,9 @@ def test_the_stored_verdict_of_a_cell_is_what_its_runs_still_give(name, radio):
     document = maps.document(name, radio)
     x, y, protocols = document["axes"]
     one_cell = [x | {"values": x["values"][1:2]}, y | {"values": y["values"][1:2]}, protocols]
-    sweep = load_sweep(document | {"axes": one_cell, "method": "compiled"})
+    seeds = maps.seeds(name, radio)
+    sweep = load_sweep(document | {"axes": one_cell, "method": "compiled", "repetitions": seeds})
     runs = list(map(Player(sweep).row, range(sweep.runs)))
     answer = decide(sweep, sweep.goal, lambda names: [{key: [run.get(key) for run in runs] for key in names}])
-    found = list(maps.rows(name, radio, answer))
+    found = [row | {"seeds": str(seeds)} for row in maps.rows(name, radio, answer)]
     assert found == stored(name, radio)[found[0]["x"], found[0]["y"]], "ringcast study winner-maps --out DIR"
