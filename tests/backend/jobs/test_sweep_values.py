@@ -64,6 +64,23 @@ def test_asking_for_the_values_of_an_unknown_axis_gives_422(server: Serving) -> 
     assert response.status_code == 422
 
 
+def test_radios_with_different_automatic_rates_are_offered_the_lowest(server: Serving) -> None:
+    base = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 9},
+        "protocol": {"name": "flooding"},
+        "workload": {},
+    }
+
+    def rates(*kinds):
+        document = {"version": 1, "base": base, "axes": [{"path": "radio.kind", "values": kinds}]}
+        return server.http.post("/api/sweeps/automatic", json=document).json()["values"][
+            "workload.rate_per_s"
+        ]
+
+    assert rates("ideal", "lora", "ieee802.15.4") == rates("lora") < rates("ideal")
+
+
 def test_the_automatic_values_of_a_sweep_are_listed_with_their_ranges(server: Serving) -> None:
     base = {"version": 1, "topology": {"kind": "line"}, "protocol": {"name": "flooding"}, "workload": {}}
     document = {"version": 1, "base": base, "axes": [{"path": "topology.n", "values": [3, 21]}]}

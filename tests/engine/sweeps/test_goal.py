@@ -1,8 +1,7 @@
 """Tests the goal of a sweep document: what is refused, what is recorded, and what a folder keeps."""
 
-from typing import Any
-
 import json
+from typing import Any
 
 import pytest
 
