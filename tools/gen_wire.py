@@ -43,7 +43,7 @@ from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario import field_titles as field_titles_module
 from engine.scenario.proposal import proposed_workload
-from engine.sweeps import goal
+from engine.sweeps import failure_losses, goal
 from engine.sweeps.decision import answer
 from engine.sweeps.earlier.removed_metrics import REMOVED
 
@@ -293,7 +293,9 @@ def generate() -> dict[Path, str]:
         for name, x in REMOVED.items()
     }
     accounts = {"causes": {name: cause._asdict() for name, cause in CAUSES.items()}, "layers": LAYERS}
+    losses = {"notable": failure_losses.NOTABLE, "lossy_seeds": failure_losses.LOSSY_SEEDS}
     return {
+        WIRE / "losses.gen.ts": declarations_ts("engine/sweeps/failure_losses.py", "LOSSES", losses),
         WIRE / "accounts.gen.ts": declarations_ts("engine/run/measure", "ACCOUNTS", accounts),
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),

@@ -17,20 +17,21 @@ from backend.jobs.earlier import (
     read_columns,
     read_table,
 )
-from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
+from backend.jobs.schemas import SweepDots, SweepFailure, SweepPoint, SweepRun
 from backend.jobs.submission import Submission
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
-from engine.sweeps import Folder, Plan, extension
+from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.damage import DamagedFile
-from engine.sweeps.folder import chunk_name
+from engine.sweeps.folder import MAX_POINTS, chunk_name
 from engine.sweeps.growth import growth
 from engine.sweeps.metrics import CAVEATS
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
+from engine.sweeps.statistics import distribution
 from engine.sweeps.warnings import titled_text
 
 if TYPE_CHECKING:
@@ -72,7 +73,7 @@ def rows_if_grown(folder: Folder, columns: Sequence[str]) -> pa.Table | None:
     return merged_rows(folder, folders.sweep_of(folder.path.parent, folder.path.name), columns, read_table)
 
 
-def _finished_rows(folder: Folder, columns: Sequence[str]) -> Iterator[pa.Table]:
+def finished_rows(folder: Folder, columns: Sequence[str]) -> Iterator[pa.Table]:
     """Yield these columns of all finished runs, in their order. Raises DamagedFile."""
     from backend.jobs import parquet
 
@@ -86,7 +87,7 @@ def _finished_rows(folder: Folder, columns: Sequence[str]) -> Iterator[pa.Table]
 
 def counts(root: Path, id: str) -> tuple[int, int]:
     """Count the finished runs, and the failed runs among them. Raises DamagedFile."""
-    errors = [table["error"] for table in _finished_rows(Folder(root / id), ["error"])]
+    errors = [table["error"] for table in finished_rows(Folder(root / id), ["error"])]
     return sum(map(len, errors)), sum(len(column) - column.null_count for column in errors)
 
 
@@ -96,7 +97,7 @@ def count_merged(root: Path, submission: Submission, ids: Sequence[str]) -> int:
     for source in ids:
         if (grown := growth(folders.sweep_of(root, source), sweep)) is None:
             continue
-        for table in _finished_rows(Folder(root / source), ["point", "seed"]):
+        for table in finished_rows(Folder(root / source), ["point", "seed"]):
             for old in table.group_by("point", use_threads=False).aggregate([("seed", "list")]).to_pylist():
                 if (point := grown.point(old["point"])) is not None:
                     seeds[point].update(old["seed_list"])
@@ -106,16 +107,35 @@ def count_merged(root: Path, submission: Submission, ids: Sequence[str]) -> int:
 # --- dots
 
 
+def check_measured(sweep: Sweep, metric: str) -> None:
+    """Raise ScenarioError if the sweep's rows lack a metric."""
+    if metric not in sweep.metrics:
+        allowed = one_of(metric, list(sweep.metrics))
+        raise ScenarioError("metric", metric, allowed, "not measured in this sweep")
+
+
+def dots_with_means(root: Path, id: str, metric: str, limit: int, running: bool = False) -> SweepDots:
+    """Return the `dots` with their means, for a chart that has no summary yet. A sample gets no intervals."""
+    answer, sweep = dots(root, id, metric, limit, running), folders.sweep_of(root, id)
+    by_point, points = defaultdict[int, dict[int, float]](dict), []
+    for run, point, value in zip(answer.run, answer.point, answer.value, strict=True):
+        by_point[point][run] = value
+    for point, values in list(by_point.items())[:MAX_POINTS]:
+        spread = distribution(list(values), list(values.values()))
+        spread |= dict.fromkeys(("sd", "ci95_low", "ci95_high", "q", "worst_run", "unhealed"))
+        fields = {"point": point, "values": sweep.shown(point), "metrics": {metric: spread}}
+        points.append(SweepPoint.model_validate(fields))
+    answer.points = points
+    return answer
+
+
 def dots(root: Path, id: str, metric: str, limit: int, running: bool = False) -> SweepDots:
     """Return a metric's values in about `limit` runs from all over the sweep, to be drawn as dots in a chart.
 
     The sample is evenly spaced, and adds median and worst runs. Raises ScenarioError if the metric was not measured.
     """
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
-    if metric not in sweep.metrics:
-        raise ScenarioError(
-            "metric", metric, one_of(metric, list(sweep.metrics)), "not measured in this sweep"
-        )
+    check_measured(sweep, metric)
     from backend.jobs import parquet
 
     answer, names = SweepDots(run=[], point=[], seed=[], value=[], of=0), ["run", "point", "seed", metric]
@@ -250,7 +270,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
 def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
     """Return the first `limit` runs that ended with an error."""
     failed: list[SweepFailure] = []
-    for table in _finished_rows(Folder(root / id), ["run", "point", "seed", "error"]):
+    for table in finished_rows(Folder(root / id), ["run", "point", "seed", "error"]):
         failed += [SweepFailure(**row) for row in table.filter(table["error"].is_valid())[:limit].to_pylist()]
         if len(failed) >= limit:
             break

@@ -105,14 +105,19 @@ class SweepAutomatic(BaseModel):
     ignored: dict[str, str] = Field(description="by path, the settings that no run uses, each with the cause")
 
 
-class SweepSpread(BaseModel):
-    """Statistics of one metric over the runs of a point."""
+class SweepInterval(BaseModel):
+    """A mean with its 95 % confidence interval."""
 
     n: int = Field(description="runs that have a value")
     mean: float | None
     sd: float | None
     ci95_low: float | None
     ci95_high: float | None
+
+
+class SweepSpread(SweepInterval):
+    """Statistics of one metric over the runs of a point."""
+
     min: float | None
     max: float | None
     q: list[float] | None = Field(description="percentiles 0 to 100; null where values are few")
@@ -212,6 +217,55 @@ class SweepDots(BaseModel):
     point: list[int]
     seed: list[int]
     value: list[float]
+    of: int = Field(description="runs finished so far")
+    points: list[SweepPoint] | None = if_set("on request: the means of these dots, without intervals")
+
+
+class SweepRelativePoint(BaseModel):
+    """A point's runs B beside the runs A of its reference that have the same seeds."""
+
+    point: int
+    reference: int = Field(description="the point of the runs A")
+    spread: SweepSpread = Field(description="of (B - A)/Ā; it has no values if Ā is 0 and the runs differ")
+    difference: SweepInterval = Field(description="of B - A")
+
+
+class SweepRelative(BaseModel):
+    """One metric relative to a reference, from all runs finished so far."""
+
+    points: list[SweepRelativePoint] = Field(description="from point 0 on, as many as a summary can have")
+    dots: SweepDots
+
+
+class SweepLoss(BaseModel):
+    """What the failure of one node costs. The shares are means over the seeds."""
+
+    state: Literal["unmeasured", "harmless", "painted"] = Field(description="harmless only without a gap")
+    gap: Literal["failed", "pending", "nothing expected", "too few seeds"] | None = Field(
+        description="why the result is incomplete; the cause may also lie in the baseline"
+    )
+    cut_off: float = Field(description="the share of the deliveries that is newly cut off")
+    lost: float = Field(description="`measured` if the rule paints it, and otherwise 0")
+    total: float
+    seeds: int = Field(description="seeds for which both this failure and the baseline have a result")
+    measured: float | None = Field(description="the further loss with a route left, which may be negative")
+    margin: float | None = Field(description="half of its corrected interval; null: it is not tested")
+    run: int | None = Field(description="the run with the largest loss, or else any finished run")
+
+
+class SweepLossMap(BaseModel):
+    """The failures of one combination of the other axes."""
+
+    point: int = Field(description="the baseline, in which no node fails")
+    is_lossy: bool = Field(description="whether chance can lose frames")
+    baseline: float | None = Field(description="the mean share that the baseline does not deliver")
+    nodes: list[SweepLoss] = Field(description="in the order of the axis")
+
+
+class SweepLosses(BaseModel):
+    """The maps of a sweep in which each node fails in turn, from all runs finished so far."""
+
+    maps: list[SweepLossMap]
     of: int = Field(description="runs finished so far")
 
 

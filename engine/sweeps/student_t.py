@@ -1,6 +1,7 @@
-"""Computes the 95 % confidence interval of a mean from Student's t distribution, for sweeps and plots."""
+"""Computes confidence intervals of a mean from Student's t distribution, for sweeps and plots."""
 
 import math
+from functools import lru_cache
 from typing import Any
 
 NORMAL = 1.959963984540054
@@ -24,6 +25,26 @@ def t95(df: int) -> float:
 def half_width(n: int, sd: float) -> float:
     """Return half the width of the 95 % confidence interval for the mean of `n` values, or NaN if `n` is below 2."""
     return t95(n - 1) * sd / math.sqrt(n) if n > 1 else math.nan
+
+
+@lru_cache(maxsize=256)
+def critical_t(alpha: float, df: int) -> float:
+    """Return the t that |T| exceeds with probability `alpha`. It takes a time proportional to `df`, which is at least 1.
+
+    Source: Abramowitz and Stegun, 26.7.3 and 26.7.4, which give P(|T| ≤ t) for t = √df tan θ.
+    """
+    low, high, is_odd = 0.0, math.pi / 2, df % 2
+    for _ in range(50):
+        theta = (low + high) / 2
+        cos, total = math.cos(theta), 0.0
+        term = cos if is_odd else 1.0
+        for power in range(is_odd, df - 1, 2):
+            total, term = total + term, term * cos * cos * (power + 1) / (power + 2)
+        within = math.sin(theta) * total
+        if is_odd:
+            within = (theta + within) * 2 / math.pi
+        low, high = (theta, high) if within < 1 - alpha else (low, theta)
+    return math.sqrt(df) * math.tan(low)
 
 
 def beyond_table(df: Any) -> Any:

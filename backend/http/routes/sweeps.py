@@ -25,7 +25,7 @@ from backend.http.static_files import CHUNK_BYTES
 from backend.http.sweep_checks import CHECK_S, SAMPLES_S
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.http.unparsed import Unparsed, described
-from backend.jobs import decisions, exports, folders, networks, results
+from backend.jobs import decisions, differences, exports, folders, networks, results
 from backend.jobs.job import ENDED, SweepJob
 from backend.jobs.limits import spark_advice
 from backend.jobs.owners import Caller
@@ -38,7 +38,9 @@ from backend.jobs.schemas import (
     SweepEstimate,
     SweepFailure,
     SweepGone,
+    SweepLosses,
     SweepNetwork,
+    SweepRelative,
     SweepRun,
     SweepSummary,
     SweepValues,
@@ -51,6 +53,7 @@ from engine.sweeps.decision.answer import Decision
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
+AxisIndex = Annotated[int, Query(description="the index of an axis in the sweep document")]
 
 KNOWN = {"model": Job, "description": "The same sweep already exists on this server."}
 DOCUMENT = described(SweepDocument)
@@ -256,14 +259,37 @@ async def dots(
     id: Id,
     metric: Annotated[str, Query(max_length=100)],
     limit: Annotated[int, Query(ge=1, le=50_000)] = 5_000,
+    means: Annotated[bool, Query(description="add their means, which stand in for a summary")] = False,
 ) -> Response:
     """The values of single runs for one metric, to draw them as dots.
 
     A sample beyond `limit` always includes each point's median and worst run.
     """
-    return _json(
-        await server.jobs.read(id, partial(as_json, results.dots), metric, limit, _is_running(server, id))
-    )
+    reader = partial(as_json, results.dots_with_means if means else results.dots)
+    return _json(await server.jobs.read(id, reader, metric, limit, _is_running(server, id)))
+
+
+@router.get(
+    "/{id}/relative", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(SweepRelative)
+)
+async def relative(
+    server: Server,
+    id: Id,
+    metric: Annotated[str, Query(max_length=100)],
+    axis: AxisIndex,
+    at: Annotated[int, Query(description="the index of the reference among the values of the axis")],
+    limit: Annotated[int, Query(ge=1, le=50_000, description="about so many dots")] = 5_000,
+) -> Response:
+    """The differences of all runs from the runs of a reference with the same seeds, as shares of the reference's mean."""
+    return _json(await server.jobs.read(id, partial(as_json, differences.relative), metric, axis, at, limit))
+
+
+@router.get(
+    "/{id}/losses", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(SweepLosses)
+)
+async def losses(server: Server, id: Id, axis: AxisIndex) -> Response:
+    """What each failure costs, in a sweep whose `axis` has a baseline and then the failure of each node."""
+    return _json(await server.jobs.read(id, partial(as_json, differences.losses), axis))
 
 
 @router.get(

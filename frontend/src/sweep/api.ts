@@ -12,13 +12,22 @@ import type {
   SweepEstimate,
   SweepFailure,
   SweepGone,
+  SweepLosses,
   SweepNetwork,
+  SweepRelative,
   SweepRun,
   SweepSummary,
   SweepValues,
 } from '../wire/messages.gen'
 import type { SweepDocument } from './document'
 import { sweepKey } from './key.svelte'
+
+/** A metric, the index of an axis, and the index of the reference on that axis. */
+export interface RelativeQuery {
+  metric: string
+  axis: number
+  at: number
+}
 
 /** Returns the API path of a sweep, followed by `rest`. */
 const at = (id: string, rest = ''): string => `/api/sweeps/${part(id)}${rest}`
@@ -65,13 +74,19 @@ export const sweepsApi = {
   summary: (id: string) => json<SweepSummary>(at(id, '/summary')),
   decision: (id: string, goal: string, signal: AbortSignal) =>
     json<Decision>(at(id, `/decision?goal=${part(goal)}`), { signal }),
-  dots: (id: string, metric: string, limit: number) =>
-    json<SweepDots>(at(id, `/dots?metric=${part(metric)}&limit=${limit}`)),
+  dots: (id: string, metric: string, means: boolean) =>
+    json<SweepDots>(at(id, `/dots?metric=${part(metric)}${means ? '&means=true' : ''}`)),
+  relative: (id: string, query: RelativeQuery, signal: AbortSignal) =>
+    json<SweepRelative>(at(id, `/relative?metric=${part(query.metric)}&axis=${query.axis}&at=${query.at}`), {
+      signal,
+    }),
+  losses: (id: string, axis: number, signal: AbortSignal) =>
+    json<SweepLosses>(at(id, `/losses?axis=${axis}`), { signal }),
   run: (id: string, run: number) => json<SweepRun>(at(id, `/runs/${run}`)),
   network: (id: string, run: number) => json<SweepNetwork>(at(id, `/runs/${run}/network`)),
   moment: (session: string, metric: string, signal: AbortSignal) =>
     json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`, { signal }),
-  failures: (id: string, limit = 20) => json<SweepFailure[]>(at(id, `/failures?limit=${limit}`)),
+  failures: (id: string) => json<SweepFailure[]>(at(id, '/failures')),
   file: (id: string, rest: string): string => publicPath(at(id, rest)),
   live: (id: string): string => socketUrl(at(id, '/live?stay=true')),
 }

@@ -6,7 +6,7 @@ import { asSweep } from './document'
 import { findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
 import { fullNames, dimensionsOf, pointName } from './dimensions'
-import { cellsOf, summaryOfDots, defaultView, fixedAxes, assignAxis, rankOf } from './results'
+import { cellsOf, defaultView, fixedAxes, assignAxis, rankOf } from './results'
 import type { Dimension } from './dimensions'
 import type { Axis } from './document'
 import type { Cell, View } from './results'
@@ -244,28 +244,6 @@ describe('from the summary to a chart', () => {
       'topology.mean_degree',
     ])
     expect(looked('series', '')).toEqual(['radio.loss', '', ''])
-  })
-
-  it('derives means without a verdict from single runs until the summary arrives', () => {
-    const dots = {
-      run: [0, 1, 60, 1300],
-      point: [0, 0, 1, 21],
-      seed: [1, 2, 1, 41],
-      value: [3, 5, 2, 9],
-      of: 4,
-    }
-    const early = summaryOfDots(dots, dims, 'hops_per_delivery')
-    expect(early.points.map((p) => pointName(p.values, dims))).toEqual([
-      'mean degree 8, loss 0 %, PSVR',
-      'mean degree 8, loss 0 %, Shen',
-      'mean degree 30, loss 20 %, Shen',
-    ])
-    const cells = cellsOf(early, dims, view)
-    expect(cells.map((c) => [c.si, c.xi, c.spread.mean])).toEqual([
-      [0, 0, 4],
-      [1, 0, 2],
-    ])
-    expect(find(cells)).toContain('not yet clear')
   })
 
   it('names the values of zipped axes together, and rounds computed range values', () => {

@@ -62,7 +62,6 @@ export function findingOf(shown: Shown): Answer {
   const found = relative ? relativeAnswer(cells, shown, relative, whole) : withHeld(answerOf(shown), shown)
   const early = provisional(found, progress)
   if (early) return early
-  if (relative?.isSample) return instead(found, 'No final answer: too many runs to pair', 'From a sample')
   if (progress.truncated)
     return instead(found, 'No final answer: the summary lacks some points', 'Without them')
   const drawn = [shown.x, shown.series, shown.facet].filter((dim) => dim && dim.values.length > 1)

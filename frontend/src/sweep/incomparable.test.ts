@@ -1,12 +1,13 @@
 /** Tests that no headline compares values along an axis on which the server says that the metric cannot. */
 import { expect, it } from 'vitest'
-import type { SweepDots, SweepSummary } from '../wire/messages.gen'
+import type { SweepRelative, SweepSummary } from '../wire/messages.gen'
 import { dimensionsOf } from './dimensions'
 import type { SweepDocument } from './document'
 import { findingOf } from './finding'
 import { measureOf } from './measures'
+import { summaryOf } from './pageFixture'
 import { relativeTo } from './relative'
-import { cellsOf, summaryOfDots, type View } from './results'
+import { cellsOf, type View } from './results'
 
 const [PROTOCOL, INTERVAL, SEEDS] = ['protocol.name', 'radio.wake_interval_s', 8]
 const axes: SweepDocument['axes'] = [
@@ -14,15 +15,12 @@ const axes: SweepDocument['axes'] = [
   { path: INTERVAL, values: [0.1, 0.2] },
 ]
 const dims = dimensionsOf(axes, (path) => ({ title: path === INTERVAL ? 'Interval' : 'Protocol', unit: '' }))
-const run = Array.from({ length: 4 * SEEDS }, (_, k) => k)
-const point = run.map((k) => Math.floor(k / SEEDS))
-const dots: SweepDots = {
-  run,
-  point,
-  seed: run.map((k) => k % SEEDS),
-  value: point.map((k) => k + 1),
-  of: 32,
-}
+const always = (mean: number) => ({ n: SEEDS, mean, min: mean, max: mean, ci95_low: mean, ci95_high: mean })
+/** The values 1 to 4, relative to the first protocol. */
+const paired = {
+  points: [0, 0, 2, 1].map((share) => ({ spread: always(share), difference: always(share && 2) })),
+  dots: { of: 32 },
+} as SweepRelative
 
 interface Case {
   view: Partial<View>
@@ -35,15 +33,11 @@ function found({ view: own, axis = INTERVAL, points = [0, 1, 2, 3] }: Case) {
   const metric = 'energy_j'
   const flags = { logX: false, logY: false, dots: true }
   const view: View = { chart: 'lines', metric, x: '', series: '', facet: '', fixed: {}, ...flags, ...own }
-  const means = summaryOfDots(dots, dims, metric)
-  for (const { metrics } of means.points) {
-    const spread = metrics[metric]!
-    Object.assign(spread, { sd: 0, ci95_low: spread.mean, ci95_high: spread.mean })
-  }
+  const means = summaryOf(dims, metric, [1, 2, 3, 4].map(always))
   const why = { reason: 'listening is left out', instead: 'total_energy_j' }
   const summary: SweepSummary = { ...means, incomparable: [{ metric, axis, points, ...why }] }
-  const recorded = { measure: measureOf(metric), summary, dots }
-  const relative = view.relative ? relativeTo(view.relative, recorded, dims, 100) : null
+  const recorded = { measure: measureOf(metric), summary }
+  const relative = view.relative ? relativeTo(view.relative, recorded, dims, paired) : null
   const dim = (key: string) => dims.find((d) => d.key === key) ?? null
   return findingOf({
     cells: cellsOf(relative?.summary ?? summary, dims, view),

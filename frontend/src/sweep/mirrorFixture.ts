@@ -2,11 +2,9 @@
 import { expect } from 'vitest'
 import { dimensionsOf } from './dimensions'
 import { asSweep } from './document'
-import { measureOf } from './measures'
-import { relativeTo } from './relative'
+import { related } from './relativeFixture'
 import { relativeAnswer } from './relativeText'
-import { cellsOf, defaultView, summaryOfDots } from './results'
-import { spreadOfRuns } from './statistics'
+import { cellsOf, defaultView } from './results'
 
 /** A rival's values by seed, and how many of its runs without a value did not heal. */
 export interface Rival {
@@ -21,40 +19,13 @@ const axes = [{ path: 'protocol', values: [{ name: 'a' }, { name: 'b' }], labels
 const dims = dimensionsOf(axes, () => ({ title: 'Protocol', unit: '' }))
 
 /** Returns what the chart says about the other rival if the rival with the index `at` is the reference. */
-export function relativeChart(rivals: readonly [Rival, Rival], metric: string, at: number) {
-  const seeds = rivals[0].values.length
-  const runs = rivals.flatMap(({ values }, point) =>
-    values.flatMap((value, seed) =>
-      value === null ? [] : { run: point * seeds + seed, point, seed, value },
-    ),
-  )
-  const column = (name: keyof (typeof runs)[number]): number[] => runs.map((run) => run[name])
-  const dots = {
-    run: column('run'),
-    point: column('point'),
-    seed: column('seed'),
-    value: column('value'),
-    of: 2 * seeds,
-  }
-  const points = rivals.map(({ unhealed }, point) => {
-    const spread = spreadOfRuns(
-      runs.filter((run) => run.point === point),
-      '',
-    )
-    const values = { protocol: dims[0]!.values[point]! }
-    return { point, values, metrics: { [metric]: { ...spread, unhealed } }, reach: null, standings: {} }
-  })
-  const summary = { ...summaryOfDots(dots, dims, metric), points }
-  const relative = relativeTo(
-    { key: 'protocol', at },
-    { measure: measureOf(metric), summary, dots },
-    dims,
-    1000,
-  )!
+export async function relativeChart(rivals: readonly [Rival, Rival], metric: string, at: number) {
+  const [runs, unhealed] = [rivals.map(({ values }) => values), rivals.map((rival) => rival.unhealed)]
+  const relative = await related(runs, dims, metric, { key: 'protocol', at }, { unhealed })
   const view = defaultView(asSweep({ base: {}, axes, compare: 'protocol' }), dims, [metric])
   const cells = cellsOf(relative.summary!, dims, view, 'protocol')
   const { headline, open } = relativeAnswer(cells, { x: dims[0]! }, relative)
-  return { headline, verdict: verdictOf(headline, open), spread: cells[1 - at]!.spread }
+  return { headline, verdict: verdictOf(headline, open) }
 }
 
 /** Reads the verdict from the words of the headline, as a user does. */
@@ -69,8 +40,8 @@ function verdictOf(headline: string, open: boolean): Verdict {
 }
 
 /** Expects both references to give mirrored verdicts and the same caveat, and returns the verdict about the second rival. */
-export function expectMirrored(rivals: readonly [Rival, Rival], metric: string): Verdict {
-  const [b, a] = [relativeChart(rivals, metric, 0), relativeChart(rivals, metric, 1)]
+export async function expectMirrored(rivals: readonly [Rival, Rival], metric: string): Promise<Verdict> {
+  const [b, a] = await Promise.all([relativeChart(rivals, metric, 0), relativeChart(rivals, metric, 1)])
   const context = `${JSON.stringify(rivals)}\n${b.headline}\n${a.headline}`
   expect(a.verdict, context).toBe(MIRRORED[b.verdict])
   for (const { headline } of [a, b]) {

@@ -1,13 +1,31 @@
 /** Lets tests read what the result page says about a finished sweep. */
-import type { SweepSummary } from '../wire/messages.gen'
+import type { SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
 import type { Dimension } from './dimensions'
 import { runsOf } from './document'
 import type { SweepDocument } from './document'
 import { findingOf } from './finding'
 import { measureOf } from './measures'
-import { cellsOf, defaultView } from './results'
+import { cellsOf, defaultView, summaryOfDots } from './results'
 import type { Cell, View } from './results'
+
+/** Returns a summary whose first points have these statistics of a metric. */
+export function summaryOf(
+  dims: readonly Dimension[],
+  metric: string,
+  spreads: readonly Partial<SweepSpread>[],
+): SweepSummary {
+  const grid = dims.reduce(
+    (points, { key, values }) =>
+      points.flatMap((point) => values.map((value) => ({ ...point, [key]: value }))),
+    [{}],
+  )
+  const points = spreads.map((spread, point) => {
+    const metrics = { [metric]: spread as SweepSpread }
+    return { point, values: grid[point]!, metrics, reach: null, standings: {} }
+  })
+  return summaryOfDots({ of: 0, points })
+}
 
 /** Returns the first chart of the sweep for this metric, with the headline that it has without a goal. */
 export function pageOf(

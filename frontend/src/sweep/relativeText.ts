@@ -153,7 +153,7 @@ export function unpaired(
   relative: Relative,
   seeds: number,
 ): string {
-  const { dim, at, isSample, summary, dots, measure } = relative
+  const { dim, at, summary, dots, measure } = relative
   const cells = withoutReference(all, relative)
   if (all.length && !cells.length) return ''
   // Points without a finished run have no cell yet.
@@ -166,7 +166,7 @@ export function unpaired(
     progress.state !== 'final' && progress.done < progress.runs && 'has not finished',
     // The runs are loaded with each summary, and the server pauses between summaries.
     (progress.covered ?? progress.done) < progress.done && 'awaits the chart’s next update',
-    (isSample || progress.truncated) && 'was not loaded',
+    progress.truncated && 'was not loaded',
   ].filter(Boolean)
   const reasons = [
     zero && `${count(zero)} for which the mean of ${valueName(dim, at)} is 0`,

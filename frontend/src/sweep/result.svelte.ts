@@ -12,7 +12,8 @@ import type {
   SweepSpread,
   SweepSummary,
 } from '../wire/messages.gen'
-import { sweepsApi } from './api'
+import { sweepsApi, type RelativeQuery } from './api'
+import { Asking } from './asking.svelte'
 import { PAPER_CARDS } from './cards.gen'
 import type { DrawnChart, Exportable } from './charts/export'
 import { Draft } from './draft.svelte'
@@ -50,10 +51,6 @@ import { familiesAmong, familyNamed, totalOf } from './stacks/families'
 import { placesOf, stackOf } from './stacks/stacks'
 import { worstRun } from './worst'
 
-/** The server thins out more dots. */
-export const MOST_DOTS = 5000
-/** A relative chart computes its means from single runs, so it asks for as many runs as the server sends. */
-const MOST_PAIRED = 50_000
 const GONE = {
   path: '',
   value: '',
@@ -81,6 +78,7 @@ export class Result {
   /** What is drawn instead of a chart: the failure map, the winner map or the stacks. */
   picture = $state.raw<Exportable | null>(null)
   readonly decisions = new Decisions(() => this.id)
+  readonly pairs = new Asking((query: RelativeQuery, signal) => sweepsApi.relative(this.id, query, signal))
   /** Address of this result with the present chart. */
   address = $state(location.pathname + location.hash)
   /** What is wrong with the address, until the chart's settings change. */
@@ -104,7 +102,6 @@ export class Result {
   private summaryVersion = $state(-1)
   private fetching = false
   private dotsMetric = ''
-  private dotsLimit = MOST_DOTS
   /** Whether the user or the address has chosen the selected run. Otherwise it is the worst run. */
   private isChosen = false
   /** The chart settings and the state of the sweep for which the worst run was selected. */
@@ -135,23 +132,27 @@ export class Result {
   /** The chart's metric as the sweep recorded it, with the server's summary or a summary of the first runs. */
   readonly recorded = $derived.by((): Measured => {
     const { summary, loadedDots: dots } = this
-    const isEarly = !summary?.points.length && dots?.run.length
+    const isEarly = !summary?.points.length && dots?.points?.length
     return {
       measure: this.measureOf(this.view?.metric ?? ''),
-      summary: isEarly ? summaryOfDots(dots, this.dims, this.dotsMetric) : summary,
+      summary: isEarly ? summaryOfDots(dots) : summary,
       dots,
     }
   })
+  private readonly relativeQuery = $derived.by((): RelativeQuery | null => {
+    const { relative, metric = '' } = this.view ?? {}
+    const axis = this.dims.findIndex(({ key }) => key === relative?.key)
+    return relative && axis >= 0 ? { metric, axis, at: relative.at } : null
+  })
   readonly relative = $derived(
-    this.view?.relative ? relativeTo(this.view.relative, this.recorded, this.dims, MOST_DOTS) : null,
+    this.view?.relative
+      ? relativeTo(this.view.relative, this.recorded, this.dims, this.pairs.answerTo(this.relativeQuery))
+      : null,
   )
   /** What the chart shows: the recorded or the relative values. */
   readonly measure = $derived((this.relative ?? this.recorded).measure)
   readonly shownSummary = $derived((this.relative ?? this.recorded).summary)
   readonly dots = $derived((this.relative ?? this.recorded).dots)
-  private readonly wantedDots = $derived(
-    this.view?.relative && (this.job?.runs ?? 0) > MOST_DOTS ? MOST_PAIRED : MOST_DOTS,
-  )
   readonly cells = $derived(
     this.shownSummary && this.view
       ? cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
@@ -178,6 +179,7 @@ export class Result {
       : this.document,
   )
   readonly maps: FailureMaps = new FailureMaps(() => ({
+    id: this.id,
     document: this.effective,
     schema: this.schema,
     dims: this.dims,
@@ -185,9 +187,7 @@ export class Result {
     metric: this.metrics[0],
   }))
   /** The node that fails in the selected run, if the map shows that run. */
-  readonly selectedNode = $derived(
-    this.maps.map?.nodes.find(({ runs }) => runs.includes(this.selected ?? -1))?.node,
-  )
+  readonly selectedNode = $derived(this.maps.nodeOfRun(this.selected))
   /** The goal that the headline answers; null if the view compares nothing, or is about failing nodes. */
   readonly goal = $derived(
     this.document && this.view && !this.maps.isShown
@@ -328,8 +328,9 @@ export class Result {
       if (!this.view && this.firstView) this.readUrl(this.firstView)
       await this.decide()
       if (this.job.failed) this.failures = await sweepsApi.failures(this.id)
-      await this.maps.refresh(this.job)
+      await this.maps.refresh(this.version)
       await this.fetchDots()
+      await this.pair()
       this.tries = 0
     } catch {
       this.summaryVersion = -1
@@ -357,20 +358,27 @@ export class Result {
 
   private async fetchDots(): Promise<void> {
     const metric = this.view?.metric
-    if (!metric || !this.progress.done) return this.selectWorst()
-    const limit = this.wantedDots
-    const dots = await sweepsApi.dots(this.id, metric, limit)
-    if (this.closed || metric !== this.view?.metric || limit !== this.wantedDots) return
+    if (!metric || !this.progress.done) return
+    const dots = await sweepsApi.dots(this.id, metric, !this.summary?.points.length)
+    if (this.closed || metric !== this.view?.metric) return
     this.dotsMetric = metric
-    this.dotsLimit = limit
     this.loadedDots = dots
-    this.selectWorst()
+  }
+
+  /** Changes with the results, and is null before the first run. Finished runs count before they are in a summary. */
+  private get version(): number | null {
+    const done = this.job?.done || this.summary?.runs_done
+    return done ? this.summaryVersion + done : null
   }
 
   private decide(): Promise<void> {
-    // Finished runs give verdicts before they are in a summary.
-    const { done } = this.progress
-    return this.decisions.ask(done ? this.goal : null, this.summaryVersion + done)
+    return this.decisions.ask(this.version === null ? null : this.goal, this.version ?? 0)
+  }
+
+  /** Fetches the relative values if the chart shows them, and then selects the chart's worst run. */
+  private async pair(): Promise<void> {
+    await this.pairs.ask(this.version === null ? null : this.relativeQuery, this.version ?? 0)
+    if (!this.closed && !this.pairs.isLoading) this.selectWorst()
   }
 
   /** Shows another goal, and its metric in the charts. Only this visitor's address changes. */
@@ -385,10 +393,10 @@ export class Result {
     this.addressNote = ''
     this.updateUrl()
     void this.decide()
-    if (this.view.metric !== this.dotsMetric || this.wantedDots !== this.dotsLimit) {
-      this.loadedDots = null
-      this.fetchDots().catch((error: unknown) => (this.actionError = asProblem(error)))
-    } else this.selectWorst()
+    if (this.view.metric === this.dotsMetric) return void this.pair()
+    this.loadedDots = null
+    this.dotsMetric = ''
+    void this.attempt(() => this.fetchDots()).then(() => this.pair())
   }
 
   /** Holds an axis at the value with index `at`. In the map, the user's choice of a node stays. */
@@ -470,7 +478,7 @@ export class Result {
   close(): void {
     this.closed = true
     this.runSession.release()
-    this.decisions.close()
+    for (const asking of [this.decisions, this.pairs, this.maps.losses]) asking.close()
     clearTimeout(this.timer)
     this.socket?.close()
     this.socket = null

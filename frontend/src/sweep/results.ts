@@ -1,5 +1,5 @@
 /** Selects the points of a sweep that a chart shows. */
-import { groupsOf, maxBy } from '../util/lists'
+import { maxBy } from '../util/lists'
 import type {
   Incomparable,
   Standing,
@@ -15,7 +15,6 @@ import { plainAxes } from './document'
 import { metricOf } from './goal/goal'
 import { familiesAmong, familyNamed } from './stacks/families'
 import { standingsFor } from './standing'
-import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
 export type ChartKind =
@@ -103,42 +102,18 @@ export function rolesOf(view: View): { x: string; series: string; facet: string 
   return { x: along, series, facet }
 }
 
-/** A summary of the dots, until the server sends one: means without intervals. */
-export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metric: string): SweepSummary {
-  const runs = dots.run.map((run, i) => ({ run, point: dots.point[i]!, value: dots.value[i]! }))
-  const points = groupsOf(runs, ({ point }) => point).map((own): SweepPoint => {
-    const { point } = own[0]
-    const spread = {
-      ...spreadOfRuns(own, ''),
-      sd: null,
-      ci95_low: null,
-      ci95_high: null,
-      q: [],
-      worst_run: null,
-    }
-    return { point, values: valuesAt(point, dims), metrics: { [metric]: spread }, reach: null, standings: {} }
-  })
+/** Stands in for the summary until the server has one, with the means of the dots. */
+export function summaryOfDots({ of, points }: Pick<SweepDots, 'of' | 'points'>): SweepSummary {
   const problems = { runs_failed: 0, first_error: null, runs_warned: 0, first_warning: null, warnings: [] }
   return {
     engine: '',
-    runs_done: dots.of,
+    runs_done: of,
     ...problems,
     reach_warning: null,
-    points,
+    points: points ?? [],
     differences: [],
     truncated: false,
   }
-}
-
-/** Returns the axis values of the point with this number. The last axis changes fastest. */
-function valuesAt(point: number, dims: readonly Dimension[]): SweepPoint['values'] {
-  const values: SweepPoint['values'] = {}
-  let rest = point
-  for (const { key, values: all } of dims.toReversed()) {
-    values[key] = all[rest % all.length] ?? null
-    rest = Math.floor(rest / all.length)
-  }
-  return values
 }
 
 /** Assigns an axis to a role. If another role has it, the two swap. */

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
-const root = fileURLToPath(new URL('../../../', import.meta.url))
+export const root = fileURLToPath(new URL('../../../', import.meta.url))
 
 /** Runs a Python module of the project with `input` as JSON on its standard input, and parses the JSON that it prints. */
 export function printedBy(module: string, args: string[] = [], input: unknown = null): unknown {

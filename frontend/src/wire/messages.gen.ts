@@ -513,6 +513,8 @@ export interface Decision {
   headline: string;
   /** sentences about all cells, such as the radio and the faults covered */
   notes: string[];
+  /** a sentence if the sweep has fewer seeds than a goal needs; it is also the first of `notes` */
+  provisional: string | null;
   /** all runs have finished; a cell that lacks runs is open */
   is_final: boolean;
   axes: DecisionAxis[];
@@ -557,6 +559,8 @@ export interface DecisionCell {
   /** sentences that qualify the verdict, apart from `edges` */
   notes: string[];
   edges: DecisionEdge[];
+  /** how close the choices of a tie are, as in "within 5 %" */
+  tolerance: string;
   /** the cell is open, and more seeds may decide it */
   needs_seeds: boolean;
   /** of all choices: the contenders, then the best first */
@@ -602,6 +606,8 @@ export interface DecisionResult {
   state: 'met' | 'missed' | 'unclear';
   /** a sentence that says why it cannot win, apart from the bounds */
   obstacle: string | null;
+  /** the obstacle is that it reaches clearly less than a rival */
+  is_starred: boolean;
   /** an earlier result of the cell has the same `name` */
   is_variant: boolean;
 }
@@ -3253,6 +3259,8 @@ export interface SweepDots {
   value: number[];
   /** runs finished so far */
   of: number;
+  /** on request: the means of these dots, without intervals */
+  points?: SweepPoint[] | null;
 }
 
 /** What a sweep would take, estimated from a few of its runs. */
@@ -3315,6 +3323,56 @@ export interface SweepIncomparable {
   points: number[];
 }
 
+/** A mean with its 95 % confidence interval. */
+export interface SweepInterval {
+  /** runs that have a value */
+  n: number;
+  mean: number | null;
+  sd: number | null;
+  ci95_low: number | null;
+  ci95_high: number | null;
+}
+
+/** What the failure of one node costs. The shares are means over the seeds. */
+export interface SweepLoss {
+  /** harmless only without a gap */
+  state: 'unmeasured' | 'harmless' | 'painted';
+  /** why the result is incomplete; the cause may also lie in the baseline */
+  gap: 'failed' | 'pending' | 'nothing expected' | 'too few seeds' | null;
+  /** the share of the deliveries that is newly cut off */
+  cut_off: number;
+  /** `measured` if the rule paints it, and otherwise 0 */
+  lost: number;
+  total: number;
+  /** seeds for which both this failure and the baseline have a result */
+  seeds: number;
+  /** the further loss with a route left, which may be negative */
+  measured: number | null;
+  /** half of its corrected interval; null: it is not tested */
+  margin: number | null;
+  /** the run with the largest loss, or else any finished run */
+  run: number | null;
+}
+
+/** The failures of one combination of the other axes. */
+export interface SweepLossMap {
+  /** the baseline, in which no node fails */
+  point: number;
+  /** whether chance can lose frames */
+  is_lossy: boolean;
+  /** the mean share that the baseline does not deliver */
+  baseline: number | null;
+  /** in the order of the axis */
+  nodes: SweepLoss[];
+}
+
+/** The maps of a sweep in which each node fails in turn, from all runs finished so far. */
+export interface SweepLosses {
+  maps: SweepLossMap[];
+  /** runs finished so far */
+  of: number;
+}
+
 /** The network at the start of a run. */
 export interface SweepNetwork {
   facts: NetworkFacts;
@@ -3363,6 +3421,24 @@ export interface SweepPoint {
   recovery_standings?: Record<string, Standing>;
   /** by metric and axis: the standing for that metric, wherever it differs from `standings` */
   metric_standings?: Record<string, Record<string, Standing>>;
+}
+
+/** One metric relative to a reference, from all runs finished so far. */
+export interface SweepRelative {
+  /** from point 0 on, as many as a summary can have */
+  points: SweepRelativePoint[];
+  dots: SweepDots;
+}
+
+/** A point's runs B beside the runs A of its reference that have the same seeds. */
+export interface SweepRelativePoint {
+  point: number;
+  /** the point of the runs A */
+  reference: number;
+  /** of (B - A)/Ā; it has no values if Ā is 0 and the runs differ */
+  spread: SweepSpread;
+  /** of B - A */
+  difference: SweepInterval;
 }
 
 /** One run, and the document that replays it. */

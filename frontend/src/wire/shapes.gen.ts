@@ -94,13 +94,13 @@ export const SHAPES = {
 
   Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
 
-  Decision: {"goal": "SweepGoal", "headline": "string", "notes": {"list": "string"}, "is_final": "boolean", "axes": {"list": "DecisionAxis"}, "choices": {"list": "DecisionChoice"}, "cells": {"list": "DecisionCell"}},
+  Decision: {"goal": "SweepGoal", "headline": "string", "notes": {"list": "string"}, "provisional": {"any": ["string", "null"]}, "is_final": "boolean", "axes": {"list": "DecisionAxis"}, "choices": {"list": "DecisionChoice"}, "cells": {"list": "DecisionCell"}},
 
   DecisionAxis: {"path": "string", "title": "string", "unit": "string", "names": {"list": "string"}},
 
   DecisionBound: {"value": {"any": ["number", "null"]}, "low": {"any": ["number", "null"]}, "high": {"any": ["number", "null"]}, "state": {"is": ["met", "missed", "unclear"]}},
 
-  DecisionCell: {"at": {"list": "number"}, "label": "string", "verdict": {"is": ["winner", "tie", "nobody", "open"]}, "contenders": {"list": "number"}, "margin": {"any": ["number", "null"]}, "runner_up": {"any": ["number", "null"]}, "reason": "string", "notes": {"list": "string"}, "edges": {"list": "DecisionEdge"}, "needs_seeds": "boolean", "results": {"list": "DecisionResult"}},
+  DecisionCell: {"at": {"list": "number"}, "label": "string", "verdict": {"is": ["winner", "tie", "nobody", "open"]}, "contenders": {"list": "number"}, "margin": {"any": ["number", "null"]}, "runner_up": {"any": ["number", "null"]}, "reason": "string", "notes": {"list": "string"}, "edges": {"list": "DecisionEdge"}, "tolerance": "string", "needs_seeds": "boolean", "results": {"list": "DecisionResult"}},
 
   DecisionChoice: {"label": "string", "name": "string", "protocol": {"any": ["string", "null"]}},
 
@@ -108,7 +108,7 @@ export const SHAPES = {
 
   DecisionEstimate: {"value": {"any": ["number", "null"]}, "low": {"any": ["number", "null"]}, "high": {"any": ["number", "null"]}},
 
-  DecisionResult: {"choice": "number", "point": "number", "run": "number", "mean": "DecisionEstimate", "bounds": {"list": "DecisionBound"}, "state": {"is": ["met", "missed", "unclear"]}, "obstacle": {"any": ["string", "null"]}, "is_variant": "boolean"},
+  DecisionResult: {"choice": "number", "point": "number", "run": "number", "mean": "DecisionEstimate", "bounds": {"list": "DecisionBound"}, "state": {"is": ["met", "missed", "unclear"]}, "obstacle": {"any": ["string", "null"]}, "is_starred": "boolean", "is_variant": "boolean"},
 
   DeclaredField: {"name": "string", "axes": {"list": "string"}, "kind": "string", "label": "string", "unit": "string", "lo": "number", "hi": {"any": ["number", "string"]}, "corruptible": "boolean"},
 
@@ -516,7 +516,7 @@ export const SHAPES = {
 
   SweepDifference: {"point_a": "number", "point_b": "number", "metric": "string", "n": "number", "mean": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}},
 
-  SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number"},
+  SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number", "points": {"any": ["undefined", {"any": [{"list": "SweepPoint"}, "null"]}]}},
 
   SweepEstimate: {"runs": "number", "kept_runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
@@ -528,11 +528,23 @@ export const SHAPES = {
 
   SweepIncomparable: {"metric": "string", "axis": "string", "reason": "string", "instead": {"any": ["string", "null"]}, "points": {"list": "number"}},
 
+  SweepInterval: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}},
+
+  SweepLoss: {"state": {"is": ["unmeasured", "harmless", "painted"]}, "gap": {"any": [{"is": ["failed", "pending", "nothing expected", "too few seeds"]}, "null"]}, "cut_off": "number", "lost": "number", "total": "number", "seeds": "number", "measured": {"any": ["number", "null"]}, "margin": {"any": ["number", "null"]}, "run": {"any": ["number", "null"]}},
+
+  SweepLossMap: {"point": "number", "is_lossy": "boolean", "baseline": {"any": ["number", "null"]}, "nodes": {"list": "SweepLoss"}},
+
+  SweepLosses: {"maps": {"list": "SweepLossMap"}, "of": "number"},
+
   SweepNetwork: {"facts": "NetworkFacts", "depth": {"any": ["number", "null"]}, "picture": {"any": ["SweepPicture", "null"]}},
 
   SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}, "ids": {"list": "string"}, "names": {"list": "string"}, "unit_m": {"any": ["number", "null"]}, "publishers": {"any": [{"list": "string"}, "null"]}, "subscribers": {"any": [{"list": "string"}, "null"]}, "roles_seed": {"any": ["number", "null"]}},
 
   SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}, "recovery_standings": {"any": ["undefined", {"map": "Standing"}]}, "metric_standings": {"any": ["undefined", {"map": {"map": "Standing"}}]}},
+
+  SweepRelative: {"points": {"list": "SweepRelativePoint"}, "dots": "SweepDots"},
+
+  SweepRelativePoint: {"point": "number", "reference": "number", "spread": "SweepSpread", "difference": "SweepInterval"},
 
   SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "reach": {"any": ["number", "null"]}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "automatic": {"any": ["undefined", {"map": "unknown"}]}, "document": {"map": "unknown"}},
 

@@ -205,6 +205,8 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
             "sweeps",
             "SWEEP",
             "/dots?metric=all_transmissions&limit=50000",
+            "/relative?metric=all_transmissions&axis=0&at=0&limit=50000",
+            "/losses?axis=0",
             "/decision",
             "/summary.csv",
             statuses=LIMITED,

@@ -1,6 +1,6 @@
 """Runs the engine for frontend/src/sweep/questions/failure.slow.test.ts.
 
-It reads sweep documents from stdin, in which each node fails in turn. For each document, it prints the runs, and the
+It reads sweep documents from stdin, in which each node fails in turn. For each document, it prints the maps, and the
 share of the deliveries that each failure cuts off according to NetworkX.
 """
 
@@ -9,22 +9,27 @@ import sys
 from statistics import fmean
 
 import networkx as nx
+import numpy as np
 
+from engine import ENGINE_VERSION
 from engine.sweeps import load_sweep
+from engine.sweeps.failure_losses import COUNTS, failure_maps
 from spark_batch.executor.play import Player
 
-COUNTS = ("expected", "delivered", "cut_off")
+
+def maps_of(sweep, rows):
+    """Return the maps along the first axis. `rows` has the COUNTS by run, and None for an unfinished run."""
+    rows = rows + [None] * (sweep.runs - len(rows))
+    counts = np.array([row or [None] * 3 for row in rows], float).T
+    is_finished = np.array([row is not None for row in rows])
+    return list(failure_maps(sweep, 0, is_finished, dict(zip(COUNTS, counts, strict=True)), ENGINE_VERSION))
 
 
-def runs(document):
-    """Simulate the sweep, and return its runs as the map's model takes them."""
+def losses(document):
+    """Simulate the sweep, and return its losses as the server does."""
     sweep = load_sweep(document | {"method": "interpreted"})
-    rows = map(Player(sweep).row, range(sweep.runs))
-    return [
-        {name: row[name] for name in ("run", "point", "seed")}
-        | {"counts": {name: row[name] for name in COUNTS}}
-        for row in rows
-    ]
+    rows = [[row[name] for name in COUNTS] for row in map(Player(sweep).row, range(sweep.runs))]
+    return {"maps": maps_of(sweep, rows), "of": sweep.runs}
 
 
 def cut_off(base):
@@ -47,4 +52,4 @@ def cut_off(base):
 
 
 if __name__ == "__main__":
-    json.dump([{"runs": runs(x), "cutOff": cut_off(x["base"])} for x in json.load(sys.stdin)], sys.stdout)
+    json.dump([{"losses": losses(x), "cutOff": cut_off(x["base"])} for x in json.load(sys.stdin)], sys.stdout)

@@ -106,6 +106,28 @@ def test_the_scatter_plot_endpoint_returns_one_value_per_successful_run_or_a_sam
     assert few["value"] == [values[run] for run in few["run"]]
 
 
+def test_means_and_relative_values_come_from_the_stored_rows(finished: tuple[Serving, str]) -> None:
+    metric = "all_transmissions"
+    means = {x["point"]: x["metrics"][metric]["mean"] for x in get(finished, "/summary").json()["points"]}
+    early = get(finished, "/dots", metric=metric, means=True).json()["points"]
+    assert {x["point"]: x["metrics"][metric]["mean"] for x in early} == pytest.approx(
+        {k: means[k] for k in (0, 2, 4)}
+    )
+    assert all(x["metrics"][metric]["ci95_low"] is None for x in early)
+    relative = get(finished, "/relative", metric=metric, axis=0, at=1).json()
+    expected = [mean and mean / means[2] - 1 for mean in means.values()]
+    assert [x["spread"]["mean"] for x in relative["points"]] == pytest.approx(expected)
+    assert (relative["dots"]["of"], relative["dots"]["seed"][:3]) == (18, [40, 41, 42])
+    server, id = finished
+    for query, path in (
+        (f"relative?metric={metric}&axis=2&at=0", "axis"),
+        (f"relative?metric={metric}&axis=0&at=-1", "at"),
+        ("relative?metric=nothing&axis=0&at=0", "metric"),
+        ("losses?axis=0", "metric"),
+    ):
+        assert refused(server.http.get(f"/api/sweeps/{id}/{query}"), 422)["path"] == path
+
+
 def test_sampled_rows_are_spread_evenly_over_a_limited_number_of_chunks() -> None:
     chosen = results._spread_out(dict.fromkeys(range(10_000), 100), 5_000)
     assert sum(map(len, chosen.values())) == 5_000

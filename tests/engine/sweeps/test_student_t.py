@@ -4,7 +4,7 @@ import math
 
 import pytest
 
-from engine.sweeps.student_t import half_width, t95
+from engine.sweeps.student_t import critical_t, half_width, t95
 
 
 @pytest.mark.parametrize(
@@ -24,3 +24,11 @@ def test_the_t_density_between_the_computed_quantiles_integrates_to_95_percent()
 
 def test_a_single_value_has_no_confidence_interval() -> None:
     assert math.isnan(half_width(1, 0.0))
+
+
+@pytest.mark.parametrize(
+    ("alpha", "df", "t"),
+    [(0.05, 1, 12.706), (0.001, 2, 31.599), (0.01, 3, 5.841), (0.01, 4, 4.604), (0.001, 9, 4.781), (0.05, 120, 1.98)],
+)  # fmt: skip
+def test_other_levels_match_printed_t_tables(alpha: float, df: int, t: float) -> None:
+    assert critical_t(alpha, df) == pytest.approx(t, abs=5e-4)

@@ -88,8 +88,8 @@ export function drawDiscs({ links }: SweepPicture, { spots, least }: Placed, the
   return [
     svgElement('path', { d: lines.join(''), ...stroke }),
     ...sortBy(spots, ({ r }) => -r).flatMap((spot) => {
-      const { state = 'unmeasured', cutOff = 0, total = 0 } = spot.loss ?? {}
-      return symbol(state, spot, total && cutOff / total, theme)
+      const { state = 'unmeasured', cut_off = 0, total = 0 } = spot.loss ?? {}
+      return symbol(state, spot, total && cut_off / total, theme)
     }),
   ]
 }

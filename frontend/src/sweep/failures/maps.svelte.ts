@@ -2,9 +2,10 @@
 import { SvelteMap } from 'svelte/reactivity'
 import { range } from '../../util/lists'
 import { asProblem } from '../../wire/api'
-import type { Job, Problem, SweepPicture } from '../../wire/messages.gen'
+import type { Problem, SweepPicture } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import { sweepsApi } from '../api'
+import { Asking } from '../asking.svelte'
 import { fullNames, valueName } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { SweepDocument } from '../document'
@@ -14,13 +15,12 @@ import { failureAxisOf, indicesOf, pointAt } from './axis'
 import { failureMapOf, ranked } from './losses'
 import type { FailureMap } from './losses'
 import type { Roles } from './pins'
-import { fetchRows } from './rows'
-import type { Rows } from './rows'
 
 const MOST_SMALL_MAPS = 4
 const UNKNOWN: Roles = { publishers: null, subscribers: null, roles_seed: null }
 
 interface Source {
+  id: string
   document: SweepDocument | null
   schema: Schema | null
   dims: readonly Dimension[]
@@ -30,7 +30,7 @@ interface Source {
 }
 
 export class FailureMaps {
-  rows = $state.raw<Rows>({ runs: [], of: 0 })
+  readonly losses = new Asking((axis: number, signal) => sweepsApi.losses(this.source().id, axis, signal))
   /** Undefined until it is fetched, and null if the network is too large. */
   network = $state.raw<SweepPicture | null | undefined>()
   /** Why the network could not be fetched. */
@@ -101,7 +101,7 @@ export class FailureMaps {
 
   private mapAt(at: readonly number[]): FailureMap | null {
     const { document } = this.source()
-    return document && this.axis && failureMapOf(document, this.axis, this.rows.runs, at)
+    return document && this.axis && failureMapOf(document, this.axis, this.losses.shown, at)
   }
 
   /** Returns the id of the node that fails at a point, or undefined for the baseline. */
@@ -112,11 +112,20 @@ export class FailureMaps {
       : undefined
   }
 
-  /** Fetches the finished runs, and the network if it is missing. Throws ApiError. */
-  async refresh({ id, done, failed }: Job): Promise<void> {
+  /** Returns the id of the node that fails in a run, if the run belongs to the map that is shown. */
+  nodeOfRun(run: number | null): string | undefined {
+    const { document } = this.source()
+    if (!document || run === null) return undefined
+    const point = Math.floor(run / document.repetitions)
+    const isShown = indicesOf(document, point).every((j, k) => k === this.axis?.index || j === this.at[k])
+    return isShown ? this.nodeAt(point) : undefined
+  }
+
+  /** Fetches the losses of this version of the results, if there are any, and the network if it is missing. */
+  async refresh(version: number | null): Promise<void> {
     if (!this.axis) return
-    if (this.network === undefined && !this.problem) await this.fetchNetwork(id)
-    if (done) this.rows = await fetchRows(id, failed > 0)
+    if (this.network === undefined && !this.problem) await this.fetchNetwork(this.source().id)
+    if (version !== null) await this.losses.ask(this.axis.index, version)
   }
 
   async fetchNetwork(id: string): Promise<void> {

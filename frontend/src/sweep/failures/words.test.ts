@@ -4,20 +4,19 @@ import type { Progress } from '../finding'
 import { place } from './discs'
 import { cardWords } from './legend'
 import type { FailureMap, NodeLoss } from './losses'
-import { joined } from './rows'
 import { runWarnings } from './warnings'
 import { answerOf, mapFinding, runText, seedText, shareText } from './words'
 
-function node(id: string, cutOff: number, lost: number, more: Partial<NodeLoss> = {}): NodeLoss {
-  const total = cutOff + lost
+function node(id: string, cut_off: number, lost: number, more: Partial<NodeLoss> = {}): NodeLoss {
+  const total = cut_off + lost
   const state = total ? 'painted' : more.gap ? 'unmeasured' : 'harmless'
-  const sample = { seeds: 2, measured: lost, margin: null, run: 0, runs: [0] }
-  return { node: id, state, gap: null, cutOff, lost, total, ...sample, ...more }
+  const sample = { seeds: 2, measured: lost, margin: null, run: 0 }
+  return { node: id, state, gap: null, cut_off, lost, total, ...sample, ...more }
 }
 const mapOf = (nodes: NodeLoss[], baseline = 0): FailureMap => ({
   nodes,
   baseline,
-  isLossy: baseline > 0,
+  is_lossy: baseline > 0,
   period_s: null,
   redrawn: [],
 })
@@ -58,19 +57,15 @@ describe('the headline', () => {
     ],
   ])('says "%s"', (headline, map) => expect(answer(map).headline).toBe(headline))
 
-  const counts = { expected: 1, delivered: 1, cut_off: 0 }
-  const runs = [0, 1].map((run) => ({ run, point: run, seed: 1, counts }))
-  it.each<[string, Partial<Progress>, number, number]>([
-    ['No single failure stands out', {}, 2, 2],
-    ['No answer yet, after 1 of 2 runs', { state: 'pending', done: 1 }, 1, 1],
-    ['Summarising 2 runs', {}, 1, 1],
-    ['No answer: stopped after 1 of 2 runs', { state: 'stopped', done: 1 }, 1, 1],
-    ['No final answer: 1 of 2 runs failed', { failed: 1 }, 2, 2],
-    ['No final answer: too many runs for the map', {}, 1, 2],
-  ])('gives the progress as "%s"', (headline, change, fetched, of) => {
+  it.each<[string, Partial<Progress>, number]>([
+    ['No single failure stands out', {}, 2],
+    ['No answer yet, after 1 of 2 runs', { state: 'pending', done: 1 }, 1],
+    ['Summarising 2 runs', {}, 1],
+    ['No answer: stopped after 1 of 2 runs', { state: 'stopped', done: 1 }, 1],
+    ['No final answer: 1 of 2 runs failed', { failed: 1 }, 2],
+  ])('gives the progress as "%s"', (headline, change, of) => {
     const progress: Progress = { state: 'final', runs: 2, done: 2, failed: 0, truncated: false, ...change }
-    const rows = { runs: runs.slice(0, fetched), of }
-    expect(mapFinding(answer(mapOf([HARMLESS])), progress, rows).headline).toBe(headline)
+    expect(mapFinding(answer(mapOf([HARMLESS])), progress, of).headline).toBe(headline)
   })
 })
 
@@ -113,7 +108,7 @@ it('says why the failure of the only publisher or subscriber has no result', () 
 
 it.each<[NodeLoss, string]>([
   [node('a', 0.1, 0), 'seed 7, the worst of 2 seeds'],
-  [node('a', 0.1, 0, { run: 1, runs: [0, 1] }), 'seed 7'],
+  [node('a', 0.1, 0, { run: 1 }), 'seed 7'],
   [node('a', 0.1, 0, { seeds: 1 }), 'seed 7'],
   [HARMLESS, 'seed 7'],
 ])('calls a run the worst only among several runs of a painted node (%#)', (loss, text) => {
@@ -145,18 +140,6 @@ it.each([
   [9, 6, 1, '3 of 10 deliveries were lost although a route was left, and 1 was cut off'],
 ])('words a run with %i expected, %i delivered and %i cut off', (expected, delivered, cut_off, text) => {
   expect(runText('a', { expected, delivered, cut_off })).toBe(`After a failed, ${text}.`)
-})
-
-it('leaves out a run that finished between the requests, and keeps a failed run', () => {
-  const dots = (run: number[], value: number[]) => ({ run, point: run, seed: run, value, of: run.length + 1 })
-  const columns = [dots([0, 2], [9, 8]), dots([2], [7]), dots([0, 2], [0, 1])]
-  expect(joined(columns, [{ run: 3, point: 3, seed: 3, error: 'broken' }])).toEqual({
-    runs: [
-      { run: 2, point: 2, seed: 2, counts: { expected: 8, delivered: 7, cut_off: 1 } },
-      { run: 3, point: 3, seed: 3, counts: null },
-    ],
-    of: 2,
-  })
 })
 
 it('gives four times the loss twice the radius, and finds the nodes by their ids', () => {

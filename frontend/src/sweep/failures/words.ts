@@ -2,12 +2,11 @@
 import { andList, called, count, percentOf, plural } from '../../util/format'
 import { groupsOf } from '../../util/lists'
 import type { Answer } from '../answer'
-import { instead, provisional } from '../finding'
+import { provisional } from '../finding'
 import type { Progress } from '../finding'
 import { equal } from '../intervals'
 import { LOSSY_SEEDS, NOTABLE, isIncomplete, ranked } from './losses'
 import type { Counts, FailureMap, Gap, NodeLoss } from './losses'
-import type { Rows } from './rows'
 
 type Name = (id: string) => string
 
@@ -17,7 +16,7 @@ export function shareText(share: number): string {
   return percentOf(equal(share, 1) ? 1 : share, 1)
 }
 
-export const harmlessText = ({ isLossy }: FailureMap): string => (isLossy ? 'no clear loss' : 'no loss')
+export const harmlessText = ({ is_lossy }: FailureMap): string => (is_lossy ? 'no clear loss' : 'no loss')
 
 const GAPS: Record<Gap, string> = {
   pending: 'runs are missing',
@@ -65,7 +64,7 @@ function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string
   const period = map.period_s ? ` in the next ${count(map.period_s)} s` : ''
   // The baseline may lose deliveries that a failure cuts off, so the part that is cut off is not all further loss.
   const loses =
-    map.baseline && worst.some(({ cutOff }) => cutOff)
+    map.baseline && worst.some(({ cut_off }) => cut_off)
       ? `with ${subject}, ${amount} of the deliveries${period} are newly cut off${worst.some(({ lost }) => lost) ? ' or lost' : ''}`
       : `${subject} loses ${map.baseline ? 'a further ' : ''}${amount} of the deliveries${period}`
   const names = called(...worst.map(({ node }) => name(node)))
@@ -78,7 +77,7 @@ function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string
 /** Returns the answer for the runs so far. `subject` names the protocol, and `setting` the values of other axes. */
 export function answerOf(map: FailureMap, subject: string, name: Name, setting = ''): Answer {
   const painted = ranked(map).filter(({ state }) => state === 'painted')
-  const avoidable = painted.find(({ cutOff, total }) => !cutOff && total >= NOTABLE)
+  const avoidable = painted.find(({ cut_off, total }) => !cut_off && total >= NOTABLE)
   const gaps = groupsOf(map.nodes.filter(gapText), gapText)
   const details = [
     avoidable &&
@@ -86,16 +85,16 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
     painted.length > 0 &&
       painted.every(({ lost }) => !lost) &&
       !map.nodes.some(isIncomplete) &&
-      `Only deliveries that are cut off are ${map.isLossy ? 'clearly ' : ''}lost.`,
+      `Only deliveries that are cut off are ${map.is_lossy ? 'clearly ' : ''}lost.`,
     map.baseline === 0 && 'Without a failure, nothing is lost.',
     map.baseline &&
       `Without a failure, ${shareText(map.baseline)} are lost` +
-        (painted.some(({ cutOff }) => cutOff)
+        (painted.some(({ cut_off }) => cut_off)
           ? '. The part that is cut off may include deliveries that would have been lost anyway.'
           : ', which the map subtracts.'),
     map.redrawn.length > 0 &&
       `Each seed draws ${andList(map.redrawn)} again, so a failure may cost more or less in your own run.`,
-    map.isLossy &&
+    map.is_lossy &&
       `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} percentage points and unlikely to be chance.`,
     ...gaps.map((own) => {
       const who = own.length > 2 ? plural(own.length, 'node') : called(...own.map(({ node }) => name(node)))
@@ -109,15 +108,13 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
   }
 }
 
-/** Returns the answer if the map has all runs of the sweep, and otherwise says what it lacks. */
-export function mapFinding(found: Answer, progress: Progress, { runs, of }: Rows): Answer {
+/** Returns the answer if the map has all runs of the sweep, and otherwise says what it lacks. The map has `of` runs. */
+export function mapFinding(found: Answer, progress: Progress, of: number): Answer {
   // The last runs arrive after the last summary.
   const state = progress.state === 'final' && of < progress.runs ? 'pending' : progress.state
   const early = provisional(found, { ...progress, state, covered: of })
-  if (early) return state === 'pending' ? early : { ...early, details: [...early.details, ...found.details] }
-  return runs.length < of
-    ? instead(found, 'No final answer: too many runs for the map', 'From a sample')
-    : found
+  if (!early) return found
+  return state === 'pending' ? early : { ...early, details: [...early.details, ...found.details] }
 }
 
 /** Describes the map for its export and its details. */

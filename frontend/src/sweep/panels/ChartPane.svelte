@@ -37,10 +37,17 @@
   const isWinnerMap = $derived(view?.chart === 'winners')
   const isStacked = $derived(view?.chart === 'stacks')
   let isText = $state(false)
+  const unpairable = $derived(map ? maps.losses.problem : relative && result.pairs.problem)
   const finding = $derived(
-    map
-      ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
-      : headlineOf(result),
+    unpairable
+      ? {
+          headline: 'The runs could not be compared',
+          details: [`${capitalise(unpairable.message)}.`],
+          open: false,
+        }
+      : map
+        ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.losses.shown?.of ?? 0)
+        : headlineOf(result),
   )
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const base = $derived(settingOf(result, seeds))
@@ -78,7 +85,7 @@
         `The headline is about the goal, with ${andList(goal.bounds.map((bound) => boundText(bound, result.measureOf(bound.metric))))}.`,
       caveats,
       decisions.problem && `There is no verdict: ${decisions.problem.message}.`,
-      relative && formula(relative),
+      relative && (unpairable ? details : formula(relative)),
       thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',

@@ -21,7 +21,7 @@
   /** If frames can be lost, this is the measured mean, also where the map does not paint it. */
   function further({ measured, margin, lost }: NodeLoss): string {
     if (measured === null) return '–'
-    if (!map.isLossy) return shareText(lost)
+    if (!map.is_lossy) return shareText(lost)
     return `${points(measured)}${margin === null ? '' : ` ± ${points(margin)}`}`
   }
 
@@ -50,7 +50,7 @@
         <th scope="col" class="r">Loss</th>
         <th scope="col" class="r">Cut off</th>
         <th scope="col" class="r further">
-          Lost although a route is left{map.isLossy ? ', points ± corrected 95 % CI' : ''}
+          Lost although a route is left{map.is_lossy ? ', points ± corrected 95 % CI' : ''}
         </th>
         <th scope="col" class="r seeds">Seeds</th>
       </tr>
@@ -76,7 +76,7 @@
             {lossText(row, map)}
             {#if gapText(row)}<div class="help">{gapText(row)}</div>{/if}
           </td>
-          <td class="r">{row.seeds ? shareText(row.cutOff) : '–'}</td>
+          <td class="r">{row.seeds ? shareText(row.cut_off) : '–'}</td>
           <td class="r">{further(row)}</td>
           <td class="r">{row.seeds}</td>
         </tr>

@@ -2,10 +2,11 @@
 import { describe, expect, it } from 'vitest'
 import { range } from '../../util/lists'
 import { printedBy } from '../../util/pythonFixture'
+import type { SweepLosses } from '../../wire/messages.gen'
 import type { SweepDocument } from '../document'
 import { failureAxisOf } from '../failures/axis'
 import { NOTABLE, failureMapOf } from '../failures/losses'
-import type { FailureRun, NodeLoss } from '../failures/losses'
+import type { NodeLoss } from '../failures/losses'
 import { failureQuestion } from './failure'
 import { situationOf } from './situationFixture'
 
@@ -42,48 +43,46 @@ function lossy(nodes: number, links: [number, number][]): SweepDocument {
 }
 const [complete, withTail] = [lossy(6, COMPLETE), lossy(7, [...COMPLETE, [5, 6]])]
 
-const [ofIdeal, ofComplete, ofTail] = printedBy(
+/** Returns the question on the complete graph for each set of seeds, with the first `seeds` seeds of the set. */
+const setsOf = (seeds: number): SweepDocument[] =>
+  range(SETS).map((set) => ({ ...complete, first_seed: 1 + set * complete.repetitions, repetitions: seeds }))
+
+const [ofIdeal, ofTail, ...ofSets] = printedBy(
   'tests.backend.jobs.failure_sweeps',
   [],
-  [ideal, { ...complete, repetitions: SETS * complete.repetitions }, withTail],
-) as { runs: FailureRun[]; cutOff: Record<string, number> }[]
+  [ideal, withTail, ...setsOf(complete.repetitions), ...setsOf(2)],
+) as { losses: SweepLosses; cutOff: Record<string, number> }[]
 
-const nodesOf = (document: SweepDocument, runs: FailureRun[]): NodeLoss[] =>
-  failureMapOf(document, failureAxisOf(document)!, runs).nodes
+const nodesOf = (document: SweepDocument, losses: SweepLosses): NodeLoss[] =>
+  failureMapOf(document, failureAxisOf(document)!, losses).nodes
 const painted = (nodes: NodeLoss[]): string[] =>
   nodes.filter(({ state }) => state === 'painted').map(({ node }) => node)
 
 it('on the ideal radio, the part cut off equals that of NetworkX, and flooding loses nothing else', () => {
-  const nodes = nodesOf(ideal, ofIdeal!.runs)
+  const nodes = nodesOf(ideal, ofIdeal!.losses)
   expect(nodes.map(({ node }) => node)).toEqual(IDS)
   expect(painted(nodes)).toEqual(['x.y', 'Zürich', 'no failure', 'events.0'])
-  for (const { node, cutOff, measured, gap } of nodes) {
-    expect(cutOff, node).toBeCloseTo(ofIdeal!.cutOff[node]!, 9)
+  for (const { node, cut_off, measured, gap } of nodes) {
+    expect(cut_off, node).toBeCloseTo(ofIdeal!.cutOff[node]!, 9)
     expect([measured, gap], node).toEqual([0, null])
   }
 })
 
 describe('on a lossy complete graph, the map', () => {
-  /** Returns the results of the first `seeds` seeds of each set. */
-  const maps = (seeds: number): NodeLoss[][] =>
-    range(SETS).map((set) => {
-      const isChosen = (index: number): boolean => index >= 0 && index < seeds
-      const runs = ofComplete!.runs.filter(({ seed }) => isChosen(seed - 1 - set * complete.repetitions))
-      return nodesOf({ ...complete, repetitions: seeds }, runs)
-    })
+  const maps = ofSets.map(({ losses }) => nodesOf(complete, losses))
 
   it('paints nothing in at least nine of ten sets of seeds', () => {
-    const all = maps(complete.repetitions)
+    const all = maps.slice(0, SETS)
     expect(all.flat().filter(({ gap }) => gap)).toEqual([])
     expect(all.filter((nodes) => painted(nodes).length).length).toBeLessThanOrEqual(1)
     // The noise is strong enough to mislead: the means of two seeds would often show a notable loss.
-    const misleading = maps(2).filter((nodes) => nodes.some(({ measured }) => measured! >= NOTABLE))
+    const misleading = maps.slice(SETS).filter((nodes) => nodes.some(({ measured }) => measured! >= NOTABLE))
     expect(misleading.length).toBeGreaterThanOrEqual(SETS / 2)
   })
 
   it('paints an added articulation point', () => {
-    const nodes = nodesOf(withTail, ofTail!.runs)
+    const nodes = nodesOf(withTail, ofTail!.losses)
     expect(painted(nodes)).toEqual(['5'])
-    expect(nodes[5]!.cutOff).toBeCloseTo(ofTail!.cutOff['5']!, 9)
+    expect(nodes[5]!.cut_off).toBeCloseTo(ofTail!.cutOff['5']!, 9)
   })
 })
