@@ -85,7 +85,7 @@ def main(points: int, repetitions: int) -> None:
     # By default, Spark forgets all but the last 1,000 jobs and stages.
     session = connect("local[2]", {f"spark.ui.retained{kind}": "1000000" for kind in ("Jobs", "Stages")})
     try:
-        summarise(session, sweep_of(2, 5), "loading")  # loading code is not measured
+        summarise(session, sweep_of(2, 5), "loading")  # loading the driver's code is not measured
         cost = summarise(session, sweep_of(points, repetitions), "measured")
     finally:
         session.stop()

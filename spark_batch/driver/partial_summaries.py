@@ -12,13 +12,13 @@ class PartialSummaries:
     """Writes partial summaries in the background while chunks are simulated, using at most a tenth of the time."""
 
     SHORT_S = 10.0
-    """A sweep with less time left than this gets no partial summary, which takes Spark a second or two even for few rows.
+    """A sweep with less time left than this gets no partial summary, because the final summary follows soon.
 
     Until the first summary, the web UI draws the runs as they finish.
     """
     MIN_INTERVAL_S = 2.0
     UNWATCHED_S = 20.0
-    """The delay before the first summary if nobody is waiting for it. That summary may take two seconds."""
+    """The delay before the first summary if nobody is waiting for it."""
     INTERVAL_FACTOR = 10.0
 
     def __init__(

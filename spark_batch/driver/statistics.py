@@ -6,7 +6,7 @@ So a call holds two groups at most, however long the compared axis is. The value
 would take longer to handle each value than Python takes for the statistics.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property, partial
 from itertools import pairwise
 from typing import TypeVar
@@ -22,13 +22,13 @@ from engine.sweeps.unhealed import unhealed_rule
 from spark_batch.driver.upload import batches, is_lost, upload
 from spark_batch.executor import tasks
 from spark_batch.executor.shipping import Program
-from spark_batch.executor.statistics import RESULTS, VALUES, results
+from spark_batch.executor.statistics import RESULTS, VALUES, Judged, results
 from spark_batch.spark.broadcast import broadcast
 from spark_batch.spark.session import Session, spark_name
 
 T = TypeVar("T")
-DIRECT_VALUES = 2_000_000
-"""The driver computes the statistics of fewer values in less time than Spark needs to start its first query."""
+DIRECT_VALUES = 5_000_000
+"""The driver needs under 3 CPU seconds for this many values. A query costs Spark 4 more, and its first query 10 more."""
 _POINT_VALUES, _PAIR_VALUES = 100, 1 / 3
 """The percentiles of a point, and the difference of two runs, take as long as the statistics of this many values."""
 GROUP_RUNS, GROUP_POINTS = 100_000, 100
@@ -55,7 +55,10 @@ class Statistics:
         """
         sweep, metrics = self._sweep, self._sweep.metrics
         pairing = Pairing(sweep.repetitions, sweep.compared if pairs else None)
-        judged = {name: {k for k in points if self._means_unhealed(k, name)} for name in metrics}
+        judged = {
+            name: {k: x for k in points if (x := self._means_unhealed(k, name)) is not False}
+            for name in metrics
+        }
         rivals = sum(len(later_rivals(pairing, k, points.stop)) for k in points) / len(points)
         runs = min(done, len(points) * sweep.repetitions)
         work = len(metrics) * (runs * (1 + rivals * _PAIR_VALUES) + min(runs, len(points)) * _POINT_VALUES)
@@ -80,7 +83,7 @@ class Statistics:
         tables: Callable[[], Iterable[pa.Table]],
         points: range,
         pairing: Pairing,
-        judged: dict[str, set[int]],
+        judged: Mapping[str, Judged],
     ) -> pa.Table:
         """Return the RESULTS in any order. Rows that are lost with an executor are uploaded again."""
         size = max(1, min(GROUP_POINTS, GROUP_RUNS // pairing.repetitions))

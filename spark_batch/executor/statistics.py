@@ -1,6 +1,6 @@
 """Applies the engine's statistics to Arrow data, in Spark's tasks and in the driver."""
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from itertools import pairwise
 from typing import Any
 
@@ -19,20 +19,21 @@ STATISTICS = pa.schema(
 )
 RESULTS = pa.schema([("point_a", pa.int64()), ("point_b", pa.int64()), ("metric", pa.string()), *STATISTICS])
 """The statistics of `point_a` if `point_b` is null, and otherwise those of the paired differences."""
+type Judged = Mapping[int, bool | None]
+"""The answers of `unhealed_rule` for one metric, by point. False is left out."""
 
 
 def results(
     values: pa.Table,
     metric: str,
     pairing: Pairing,
-    judged: Container[int],
+    judged: Judged,
     is_wanted: Callable[[int, int], bool] = lambda a, b: True,
     poll: Callable[[], None] = lambda: None,
 ) -> pa.RecordBatch:
     """Return the RESULTS for the VALUES of some points, which are in the order of their runs.
 
-    At the points `judged`, a missing value means that the run never healed. `is_wanted` selects pairs of points, and a
-    single point as the pair with itself. `poll` may raise to stop.
+    `is_wanted` selects pairs of points, and a single point as the pair with itself. `poll` may raise to stop.
     """
     runs, column, failed = (values[name].to_numpy() for name in VALUES.names)
     points, starts = np.unique(runs // pairing.repetitions, return_index=True)
@@ -44,7 +45,7 @@ def results(
             own_runs, own = runs[start:end].data, column[start:end].tolist()
             pairs.add(point, {"run": own_runs, metric: own})
             if is_wanted(point, point):
-                found = described(metric, own_runs, own, failed[start:end].data, point in judged)
+                found = described(metric, own_runs, own, failed[start:end].data, judged.get(point, False))
                 yield {"point_a": point, "metric": metric, **found}
         yield from pairs.differences(is_wanted)
 
@@ -59,7 +60,7 @@ def results_of_blocks(
     blocks: pa.Table,
     repetitions: int,
     compared: tuple[int, int] | None,
-    judged: Mapping[str, Container[int]],
+    judged: Mapping[str, Judged],
     group_points: int,
 ) -> pa.RecordBatch:
     """Return the RESULTS for one `metric` and the groups of points `a` and `b`, from their serialised VALUES in `data`."""

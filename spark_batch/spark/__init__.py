@@ -1,1 +1,1 @@
-"""Starts and uses Spark itself: its Java, its master, its session, its errors and the queries for statistics."""
+"""Starts and uses Spark itself: its Java, its master, its session and its errors."""

@@ -31,7 +31,6 @@ DEFAULTS = {
     "spark.task.maxFailures": str(MAX_TRIES),
     "spark.sql.adaptive.enabled": "false",
     "spark.sql.shuffle.partitions": "4",
-    "spark.sql.objectHashAggregate.sortBased.fallbackThreshold": "16",
     "spark.sql.execution.pyspark.udf.simplifiedTraceback.enabled": "true",
     "spark.python.sql.dataFrameDebugging.enabled": "false",  # it calls Java several times for each expression
     "spark.sql.files.openCostInBytes": "65536",

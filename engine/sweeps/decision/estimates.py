@@ -12,10 +12,7 @@ from engine.sweeps.statistics import interval
 
 def mean_of(values: Collection[float]) -> DecisionEstimate:
     """Return the mean with Student's 95 % interval."""
-    listed = list(values)
-    if len(listed) > 1 and min(listed) == max(listed):  # rounding must not move a constant across a bound
-        return DecisionEstimate(value=listed[0], low=listed[0], high=listed[0])
-    found = interval(listed)
+    found = interval(list(values))
     value, low, high = (
         x if x is not None and isfinite(x) else None
         for x in map(found.get, ("mean", "ci95_low", "ci95_high"))

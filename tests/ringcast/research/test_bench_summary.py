@@ -13,8 +13,8 @@ def test_the_table_has_the_cost_of_a_run_and_the_memory_in_megabytes():
 
 
 @pytest.mark.long
-def test_the_benchmark_reports_one_task_for_few_runs_and_several_for_many(capsys):
-    assert main(["summary", "--points", "40", "--repetitions", "100"]) == 0
+def test_the_benchmark_reports_no_task_for_few_runs_and_several_for_many(capsys):
+    assert main(["summary", "--points", "40", "--repetitions", "4000"]) == 0
     few, many = cells(capsys.readouterr().out)
-    assert (few[0], few[4], many[0]) == ("4,000", "1", "40,000")
+    assert (few[0], few[4], many[0]) == ("160,000", "0", "1,600,000")
     assert int(many[4]) > 1
