@@ -15,24 +15,28 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, load_sweep, sources
 from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
-from engine.sweeps.folder import MAX_POINTS, chunk_name
+from engine.sweeps.folder import MAX_POINTS, SOURCES_FILE, chunk_name
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.problems import COLUMNS, Problems, flaws, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.stored_goal import read_goal
+from ringcast._sweep_versions import read_version, version_file
 from spark_batch.driver.earlier_rows import renumbered
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
 
-def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
+def read_rows(folder: Folder, version: int | None = None) -> tuple[Sweep, pa.Table]:
     """Return the sweep and its finished rows, in the order of their runs. `folder` may also name an exported file.
 
     Each run has one row at most. Warns if the folder has a run twice or lacks runs, if runs have failed, and about old
     definitions of its metrics. Raises: ScenarioError
     """
-    is_export = folder.local and folder.path.is_file()
-    sweep, table = current_rows(*(_read_export(folder.path) if is_export else _read_folder(folder)))
+    if version is not None:
+        found = read_version(folder, version)
+    else:
+        found = _read_export(folder.path) if folder.local and folder.path.is_file() else _read_folder(folder)
+    sweep, table = current_rows(*found)
     failed = Problems.of_rows(table.select(["run", "error"]).to_pydict())
     for warning in flaws(sweep, failed, table.num_rows, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)
@@ -59,8 +63,10 @@ def all_warnings(sweep: Sweep, table: pa.Table) -> list[str]:
     return sweep_warnings(sweep, summary, definitions_warning(sweep, table))
 
 
-def read_sources(folder: Folder) -> bytes:
+def read_sources(folder: Folder, version: int | None) -> bytes:
     """Return the stored source of the plug-ins of a folder or an exported file that `read_rows` has accepted."""
+    if version is not None:
+        return version_file(folder, version, SOURCES_FILE)
     if folder.local and folder.path.is_file():
         return bytes(pq.read_schema(folder.path).metadata.get(b"plugins", b""))
     return sources.read(folder)
@@ -97,7 +103,7 @@ def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
 def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
     """Return the sweep, its stored rows, and whether it is marked as complete. Raises: ScenarioError
 
-    Return None if an extension of the sweep has moved rows meanwhile, so that the folder must be read again.
+    Return None if a change of the sweep has moved rows meanwhile, so that the folder must be read again.
     """
     sweep, done = folder.sweep(), folder.done  # before the listing, because a writer may be at work
     earlier_files, chunk_numbers = extension.earlier_files(folder), list(folder.chunks())
@@ -123,7 +129,7 @@ def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
 def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
     """Read the chunk files with these numbers into one table. Raises: ScenarioError, DamagedFile
 
-    While a sweep is being extended, runs that the chunks lack come from its earlier results.
+    Until a changed sweep is complete, runs that the chunks lack come from its earlier results.
     """
     tables = {}
     try:
@@ -145,13 +151,13 @@ def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
 
 
 def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
-    """Return, by file name, the rows from before the sweep grew, with their numbers in `sweep`."""
+    """Return, by file name, the rows from before the sweep changed, with their numbers in `sweep`."""
     tables = {}
-    for name, data, growth in extension.read_earlier(folder, sweep):
+    for name, data, reuse in extension.read_earlier(folder, sweep):
         if not matches_checksum(data):
             raise DamagedFile(str(folder), name, "its checksum does not match")
         table = pq.ParquetFile(pa.BufferReader(data)).read().replace_schema_metadata()
-        if (table := renumbered(table, growth)).num_rows:
+        if (table := renumbered(table, reuse)).num_rows:
             tables[name] = table
     return tables
 

@@ -11,24 +11,27 @@ import tempfile
 import warnings
 from collections.abc import Callable
 from contextlib import suppress
+from hashlib import sha256
 from uuid import uuid4
 
 lazy from pyspark import SparkContext
 lazy from pyspark.errors import PySparkRuntimeError
 lazy from pyspark.sql import DataFrame, SparkSession
+lazy from pyspark.sql import functions as f
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import sweep_warnings
-from engine.sweeps.stored_goal import keep_goal, with_recorded_metrics
+from engine.sweeps.rows import row_columns
+from engine.sweeps.stored_goal import keep_goal
 from spark_batch.driver.job import Job
-from spark_batch.driver.preparation import extend_folder
+from spark_batch.driver.preparation import announce_change, extend_folder, with_recorded_values
 from spark_batch.driver.progress_bar import ProgressBar
 from spark_batch.driver.repair import check_columns
-from spark_batch.driver.summary import is_readable, read_rows
-from spark_batch.driver.upload import upload
+from spark_batch.driver.summary import is_readable, literal_path, read_rows
+from spark_batch.driver.upload import BATCH_VALUES, upload
 from spark_batch.executor.chunks import read_runs
 from spark_batch.executor.plugins import check_transfer
 from spark_batch.spark.errors import reason
@@ -46,15 +49,15 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
     check_plugins(sweep, spark)
     folder = _folder(out)
-    sweep = with_recorded_metrics(sweep, folder)
+    sweep = with_recorded_values(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()
         check_columns(folder)
+        announce_change(folder, sweep)
         bar = ProgressBar(sweep.name)
         try:
             bar.begin(sweep.runs)
             session = session_or_default(spark)
-            # If the folder holds this sweep with fewer seeds or values, keep its finished runs.
             extend_folder(folder, sweep)
             keep_goal(folder, sweep.goal)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
@@ -85,38 +88,35 @@ def check_plugins(sweep: Sweep, spark: SparkSession | None) -> None:
 def rows_of(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
     """Return the rows in the folder as a DataFrame.
 
-    A local Spark reads a local folder lazily where possible. Otherwise the rows are uploaded now.
+    A local Spark reads a large local folder lazily where possible. Otherwise the rows are uploaded now, so they stay
+    valid when the sweep changes.
     """
     is_local_spark, chunk_numbers = is_local(session.master), sorted(folder.chunks())
     # Spark would read every file below `rows`, also a copy that somebody has made of a chunk.
     if (
         is_local_spark
+        and sweep.runs * len(row_columns(sweep)) > BATCH_VALUES
         and folder.local
         and is_readable(folder.rows)
         and set(folder.names("rows")) == set(map(chunk_name, chunk_numbers))
     ):
-        return _checked(read_rows(session.spark, sweep, [folder.rows]), sweep)
+        return _checked(read_rows(session.spark, sweep, [folder.rows]), folder)
     tables = read_runs(folder, chunk_numbers, folder.plan())
     rows = upload(session.spark, tables, lambda action: action(), replicated=not is_local_spark)
     assert rows is not None  # a sweep has runs
     return rows
 
 
-def _checked(rows: DataFrame, sweep: Sweep) -> DataFrame:
-    """Add a filter that makes the lazy DataFrame fail if the sweep's files have since been replaced.
+def _checked(rows: DataFrame, folder: Folder) -> DataFrame:
+    """Add a filter that makes the lazy DataFrame fail if a changed sweep has since replaced the folder's files.
 
-    A later call with more seeds or values extends the sweep, which rewrites the files and renumbers the runs.
-
-    The check also makes the query differ from that of an extension, so Spark cannot answer with a cached earlier result.
+    The check also makes the query differ from that of the changed sweep, so Spark cannot answer with a cached result.
     """
-    repetition = f"seed - {sweep.first_seed}"
-    has_expected_numbering = (
-        f"point < {sweep.points} AND {repetition} < {sweep.repetitions} "
-        f"AND run = point * {sweep.repetitions} + ({repetition})"
-    )
-    message = "This sweep has been extended. Use the DataFrame that the later ringcast.sweep returned."
+    document = rows.sparkSession.read.text(literal_path(folder.path / "sweep.json"), wholetext=True)
+    is_same = document.select(f.sha2("value", 256)).scalar() == sha256(folder.read("sweep.json")).hexdigest()
+    message = "This sweep has changed. Use the DataFrame that the later ringcast.sweep returned."
     # Spark's assert_true raises an error for a false condition and is NULL otherwise, so no row is filtered out.
-    return rows.where(f"assert_true({has_expected_numbering}, '{message}') IS NULL")
+    return rows.where(f.assert_true(is_same, message).isNull())
 
 
 def _folder(out: str | os.PathLike[str] | None) -> Folder:

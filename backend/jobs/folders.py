@@ -19,8 +19,8 @@ from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
 from engine.sweeps.goal import SweepGoal, load_goal, with_goal
-from engine.sweeps.growth import growth
 from engine.sweeps.public import public_sweep
+from engine.sweeps.reuse import Reuse
 from engine.sweeps.stored_goal import keep_goal, read_goal
 
 log = logging.getLogger("ringcast")
@@ -60,7 +60,7 @@ def first_included(root: Path, ids: list[str], submission: Submission) -> str | 
     sweep = submission.sweep()
     for id in ids:
         with suppress(OSError, ScenarioError):
-            if growth(sweep_of(root, id), sweep) is not None:
+            if Reuse(sweep_of(root, id), sweep).is_growth:
                 return id
     return None
 

@@ -27,9 +27,9 @@ from engine.scenario.public import public_scenario
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import MAX_POINTS, chunk_name
-from engine.sweeps.growth import growth
 from engine.sweeps.metrics import CAVEATS
 from engine.sweeps.reach import reach_of_row
+from engine.sweeps.reuse import NEEDED, Reuse
 from engine.sweeps.rows import row_columns
 from engine.sweeps.statistics import distribution
 from engine.sweeps.warnings import titled_text
@@ -93,15 +93,12 @@ def counts(root: Path, id: str) -> tuple[int, int]:
 
 def count_merged(root: Path, submission: Submission, ids: Sequence[str]) -> int:
     """Count the finished runs that a sweep could take from the stored sweeps with these ids. Raises DamagedFile."""
-    sweep, seeds = submission.sweep(), defaultdict[int, set[int]](set)
+    sweep, runs = submission.sweep(), set[int]()
     for source in ids:
-        if (grown := growth(folders.sweep_of(root, source), sweep)) is None:
-            continue
-        for table in finished_rows(Folder(root / source), ["point", "seed"]):
-            for old in table.group_by("point", use_threads=False).aggregate([("seed", "list")]).to_pylist():
-                if (point := grown.point(old["point"])) is not None:
-                    seeds[point].update(old["seed_list"])
-    return sum(map(len, seeds.values()))
+        reuse = Reuse(folders.sweep_of(root, source), sweep)
+        for table in finished_rows(Folder(root / source), NEEDED):
+            runs.update(reuse.places(table.to_pydict())[1])
+    return len(runs)
 
 
 # --- dots

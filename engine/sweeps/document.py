@@ -23,6 +23,7 @@ from engine.scenario.true_coordinates import with_relative_moves
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.columns import check_axis_names
+from engine.sweeps.former_values import MOST_SHARED
 from engine.sweeps.goal import GOAL_SEEDS, MetricName, SweepGoal, with_goal_seeds
 from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
@@ -65,6 +66,11 @@ class SweepDocument(Part):
     )
     plugins: dict[Name, Name] = Field(
         default={}, max_length=1000, description="the hash of each plug-in's source; Ringcast fills this in"
+    )
+    shared_with: dict[Path, Annotated[tuple[JsonValue, ...], Field(max_length=2 * MOST_SHARED)]] = Field(
+        default={},
+        max_length=400,
+        description="former values of axes, which still decide the automatic times and area; Ringcast fills this in",
     )
 
 
@@ -172,6 +178,7 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
     if document.compare is not None and sweep.compared is None:
         paths = [c.steps.name or c.path for c in sweep.columns]
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
+    sweep.sharing(0)
     checks.check(sweep)
     check_axes_are_used(sweep)
     for spec in sweep.protocols:

@@ -6,7 +6,7 @@
     plan.json                               how its runs are divided into chunks
     plugins.json                            the source of its plug-ins, if it has any (`engine.sweeps.sources`)
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
-    earlier-rows/                           finished runs, while the sweep is extended (`engine.sweeps.extension`)
+    earlier-rows/                           earlier versions of the sweep, and their rows (`engine.sweeps.extension`)
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete; it holds the
                                             checksums of the summary files and the origin, or is empty
@@ -121,16 +121,12 @@ class Folder:
         stored = self.sweep()
         fields = stored.plain.keys() | sweep.plain.keys()
         changed = {name for name in fields if stored.plain.get(name) != sweep.plain.get(name)}
-        # Two causes have more precise errors. The first is a plug-in that has changed or is not loaded.
-        if changed <= {"plugins", "repetitions"}:
-            stored.check_plugins()
-        # The second is an edited sweep.json, which is suspected if a sample chunk comes from another document.
+        # An edited sweep.json has a more precise error. It is suspected if a sample chunk comes from another document.
         if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
             self.check_document()
         problem = f"it holds another sweep, which differs in {', '.join(sorted(changed))}"
         allowed = (
-            f"another folder, or the same sweep with repetitions of {stored.repetitions:,} or more, "
-            "whose axes keep all their values and may have further values"
+            "another folder, or a sweep that has the same base or a scenario in common with the stored sweep"
         )
         raise ScenarioError("out", str(self), allowed, problem)
 
@@ -185,7 +181,7 @@ class Folder:
             )
             allowed = (
                 "the original sweep.json (undo the edit, or move the file elsewhere and run the original sweep again); "
-                "to add runs, add values or raise repetitions in a copy of that file; a new folder for other changes; "
+                "to change the sweep, edit a copy of that file; "
                 "if the chunks were copied from another sweep, delete them"
             )
             raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)
@@ -207,8 +203,9 @@ class Folder:
 
     @property
     def begun(self) -> bool:
-        """Whether simulating has started in this folder: it has a plan.json, even a damaged one, or a chunk of results."""
-        return self.exists("plan.json") or next(self.chunks(), None) is not None
+        """Whether simulating has started in this folder: it has a plan.json, even a damaged one, or any rows."""
+        has_rows = next(self.chunks(), None) is not None or any(self.names(EARLIER_ROWS))
+        return has_rows or self.exists("plan.json")
 
     def versions(self) -> Versions:
         """Return the folder's format and the engine version that wrote it.

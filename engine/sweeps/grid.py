@@ -8,7 +8,7 @@ axis changes these.
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from math import prod
 from typing import Any
@@ -25,6 +25,7 @@ from engine.scenario.automatic_radio import kind_settings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
+from engine.sweeps.former_values import widened
 from engine.sweeps.goal import SweepGoal, with_goal
 from engine.sweeps.shared_times import TIMES, SharedTimes
 from engine.sweeps.versions import is_other_engine
@@ -43,6 +44,8 @@ class Sweep:
     axes: tuple[Axis, ...]
     metrics: tuple[str, ...]
     goal: SweepGoal | None = None
+    finished_protocols: frozenset[str] = frozenset()
+    """In a job, the protocols whose runs all have rows already, so that their code is not needed."""
 
     # --- fields
 
@@ -160,6 +163,11 @@ class Sweep:
         # No axis varies the protocol, so there is only the base scenario's protocol.
         return 1, self.protocols
 
+    def protocol_name(self, point: int) -> str:
+        """Return the name of a point's protocol, which need not be loaded."""
+        choice = self.as_written(point * self.repetitions).get("protocol", {})
+        return str(choice.get("name", "") if isinstance(choice, dict) else choice)
+
     # --- arithmetic
 
     @cached_property
@@ -210,12 +218,30 @@ class Sweep:
     def run(self, run: int) -> dict[str, Any]:
         """The fields that a run sets in the base scenario: the point's values, the seed, and the values that it shares."""
         point, repetition = divmod(run, self.repetitions)
-        return self._fields_with_area(run) | self.shared_times.to_write(self.digits(point), repetition)
+        sweep, point = self.sharing(point)
+        return self._fields_with_area(run) | sweep.shared_times.to_write(sweep.digits(point), repetition)
+
+    def sharing(self, point: int) -> tuple[Sweep, int]:
+        """Return the sweep whose rivals decide a point's area and times, and the point's number there.
+
+        It is this sweep, unless it has `shared_with` (`engine.sweeps.former_values`). Raises: ScenarioError
+        """
+        if "shared_with" not in self.plain:
+            return self, point
+        wider, indices = self._wider
+        return wider, wider.point_of([x[j] for x, j in zip(indices, self.digits(point), strict=True)])
+
+    @cached_property
+    def _wider(self) -> tuple[Sweep, list[Sequence[int]]]:
+        plain = dict(self.plain)
+        axes = widened(self.axes, plain.pop("shared_with"))
+        return replace(self, plain=plain, axes=tuple(x for x, _ in axes)), [indices for _, indices in axes]
 
     def _fields_with_area(self, run: int) -> dict[str, Any]:
         fields = self._written_fields(run)
-        if self._area_radios and has_automatic_area(document := varied(self.base, fields)):
-            fields |= shared_area(document, self._area_radios)
+        radios = self.sharing(run // self.repetitions)[0]._area_radios
+        if radios and has_automatic_area(document := varied(self.base, fields)):
+            fields |= shared_area(document, radios)
         return fields
 
     def document(self, run: int, engine: str = ENGINE_VERSION) -> dict[str, Any]:

@@ -49,9 +49,7 @@ class SharedTimes:
 
     def __init__(self, axes: Sequence[Axis], as_written: Documents, with_area: Documents) -> None:
         self._axes, self._as_written, self._with_area = axes, as_written, with_area
-        self._of_rivals = [
-            k for k, axis in enumerate(axes) if all(c.path.split(".")[0] in OF_RIVALS for c in axis.columns)
-        ]
+        self._of_rivals = [k for k, axis in enumerate(axes) if is_of_rivals(axis)]
         self._known: dict[tuple[Digits, int], _Shared] = {}
         self._known_paces: dict[Digits, dict[str, Rival]] = {}
         self._known_slowest: dict[Digits, list[Rival]] = {}
@@ -197,6 +195,11 @@ class SharedTimes:
             found.remove(longest)
             found.insert(1, longest)
         return [rival for _, rival in found]
+
+
+def is_of_rivals(axis: Axis) -> bool:
+    """Return whether the points that differ only on this axis are rivals."""
+    return all(c.path.split(".")[0] in OF_RIVALS for c in axis.columns)
 
 
 def _has_only_numbers(column: Column) -> bool:

@@ -7,7 +7,6 @@ from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.folder import Folder
 from engine.sweeps.goal import SweepGoal, load_goal
-from engine.sweeps.goal_checks import check_recorded
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import spelt_out
 
@@ -31,15 +30,15 @@ def with_recorded_metrics(sweep: Sweep, folder: Folder) -> Sweep:
     """Return the sweep with the metrics of the folder's sweep, if only goals can have made the two lists differ.
 
     A goal appends the metrics that it needs, so another goal must not make the folder's sweep another sweep.
-    Raises: ScenarioError if the folder lacks a metric of the goal.
     """
     try:
         stored = folder.sweep()
     except ScenarioError:  # the folder is new, or claiming it reports the error
         return sweep
     of_goal = sweep.goal.metrics if sweep.goal else {}
-    if stored.base == sweep.base:
-        check_recorded(stored, of_goal)
+    has_same_protocols = (stored.protocol_names, stored.plugins) == (sweep.protocol_names, sweep.plugins)
+    if not has_same_protocols or not (sweep.goal or read_goal(folder)):
+        return sweep
     listed = sweep.metrics
     while listed and listed[-1] in spelt_out(of_goal.values()):
         listed = listed[:-1]

@@ -41,14 +41,14 @@ class Times:
         return with_automatic(self._settled[same], protocol=scenario.protocol)
 
     def _with_shared_times(self, point: int, scenario: Scenario) -> Scenario:
-        sweep = self._sweep
-        if not sweep.shared_times.may_differ(sweep.digits(point)):
+        sweep, there = self._sweep.sharing(point)
+        if not sweep.shared_times.may_differ(sweep.digits(there)):
             return scenario
-        if (group := sweep.shared_times.group(sweep.digits(point))) not in self._groups:
+        if (group := sweep.shared_times.group(sweep.digits(there))) not in self._groups:
             self._count_nodes(point, sweep.shared_times.effort(group))
             self._groups.add(group)
         times = sweep.shared_times.of(group, 0)
-        return load_scenario(varied(sweep.as_written(point * sweep.repetitions), times))
+        return load_scenario(varied(sweep.as_written(there * sweep.repetitions), times))
 
     def _count_nodes(self, point: int, effort: int = 1) -> None:
         document = self._sweep.as_written(point * self._sweep.repetitions)

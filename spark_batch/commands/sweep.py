@@ -11,21 +11,22 @@ from engine.documents.text import decoded
 from engine.registry import check_used
 from engine.sweeps import Folder, Sweep, checks, load_sweep, sweep_id
 from engine.sweeps.automatic import automatic_text
-from engine.sweeps.extension import extends, sweep_to_claim
+from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
-from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
+from engine.sweeps.stored_goal import keep_goal, read_goal
 from engine.sweeps.versions import other_engine
 from spark_batch.commands.verdicts import print_verdicts
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import foresee
 from spark_batch.driver.job import Job
-from spark_batch.driver.preparation import check_disk, extend_folder
+from spark_batch.driver.preparation import announce_change, check_disk, extend_folder, with_recorded_values
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
+from spark_batch.driver.statistics import DIRECT_VALUES
 from spark_batch.executor.plugins import check_transfer
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
@@ -42,8 +43,8 @@ def add_options(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--out",
         metavar="DIR",
-        help="folder for the results, as a path or s3://BUCKET/PATH: new, empty, or with the same sweep "
-        "and fewer repetitions, which is then extended",
+        help="folder for the results, as a path or s3://BUCKET/PATH: new, empty, or with an earlier version "
+        "of the sweep, whose runs are reused",
     )
     parser.add_argument("--resume", action="store_true", help="continue the sweep in DIR")
     parser.add_argument(
@@ -71,18 +72,24 @@ def run(args: Namespace) -> int:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
     check_transfer(sweep)
     folder = open_folder(args.out)
-    sweep = with_recorded_metrics(sweep, folder)
+    sweep = with_recorded_values(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         # Results of another engine version cannot be continued, but a complete sweep can still be reported.
         # A goal needs only the rows, so it is answered without Spark.
-        is_answerable = sweep.goal is not None and sweep_id(sweep) == folder.sweep_id()
-        if (is_answerable or (args.resume and folder.outdated)) and _is_complete(folder, sweep):
+        is_reported = sweep.goal is not None or (args.resume and folder.outdated)
+        if is_reported and sweep_id(sweep) == folder.sweep_id() and _is_complete(folder, sweep):
+            return _report(sweep, folder)
+        _check_start(sweep, folder, resume=args.resume)
+        if announce_change(folder, sweep) == 0 and sweep.runs * len(sweep.metrics) <= DIRECT_VALUES:
+            extend_folder(folder, sweep)
+            keep_goal(folder, sweep.goal)
+            Job(None, folder, "sweep").play()
             return _report(sweep, folder)
         return _play(sweep, folder, args)
 
 
 def _report(sweep: Sweep, folder: Folder) -> int:
-    """Print the outcome of a sweep that was complete before, and return the exit code."""
+    """Print the outcome of a sweep that has needed no Spark, and return the exit code."""
     if folder.outdated:
         advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
@@ -108,7 +115,6 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
-    _check_start(sweep, folder, resume=args.resume)
     settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
     bar.begin(sweep.runs)
 
@@ -144,17 +150,13 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
 
 
 def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
-    """Raise ScenarioError unless the sweep may run in the folder. Announce an extension."""
+    """Raise ScenarioError unless the sweep may run in the folder."""
     folder.check_engine()
     repair.check_columns(folder)
-    is_extension = extends(sweep, stored := folder.sweep())
-    if folder.begun and not resume and not is_extension:
-        allowed = "another folder, --resume to continue it, or more repetitions or values to extend it"
+    if folder.begun and not resume and sweep_id(sweep) == folder.sweep_id():
+        allowed = "another folder, --resume to continue it, or a changed sweep"
         raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
     check_disk(sweep, folder)
-    if is_extension:
-        change = f"from {stored.runs:,} to {sweep.runs:,} runs"
-        sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
 
 
 def _is_complete(folder: Folder, sweep: Sweep) -> bool:

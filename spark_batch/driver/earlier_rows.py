@@ -1,94 +1,91 @@
-"""Finds the rows that an extended sweep has already, so that workers simulate only the other runs.
+"""Finds the rows that a changed sweep has already, so that workers simulate only the other runs.
 
-`engine.sweeps.extension` describes how a sweep is extended.
+`engine.sweeps.extension` describes how a folder keeps them.
 """
 
-import sys
 from bisect import bisect_left
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache
+from itertools import filterfalse
 
 import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
-from engine.sweeps import Folder, Sweep
-from engine.sweeps.columns import axis_columns, result_columns
-from engine.sweeps.damage import matches_checksum
-from engine.sweeps.extension import read_earlier
-from engine.sweeps.growth import Growth
-from engine.sweeps.rows import Rows
-from spark_batch.executor.chunks import arrow_schema, to_parquet
-
-_OUTDATED = "note: some finished runs will be simulated again, because a new value changes their start, area or metrics\n"
-
-
-def renumbered(table: pa.Table, growth: Growth) -> pa.Table:
-    """Convert rows of a smaller sweep to rows of the larger sweep, and leave out those that it must simulate again."""
-    sweep = growth.sweep
-    if not growth.keeps_axes:
-        table = _with_new_points(table, growth)
-    repetition = pc.subtract(table["seed"], sweep.first_seed)
-    return table.set_column(
-        0, table.field("run"), pc.add(pc.multiply(table["point"], sweep.repetitions), repetition)
-    )
+from engine.sweeps import Folder, Sweep, extension
+from engine.sweeps.columns import axis_columns
+from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
+from engine.sweeps.folder import CHUNK
+from engine.sweeps.origin import stored_origin
+from engine.sweeps.reuse import NEEDED, Columns, Reuse
+from engine.sweeps.rows import row_columns
+from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
 
 
-def _with_new_points(table: pa.Table, growth: Growth) -> pa.Table:
-    """Return the rows with the larger sweep's columns. A new value can change the type or the labels of a whole axis."""
-    sweep, old_points = growth.sweep, table["point"].to_pylist()
-    rows, schema = Rows(sweep), arrow_schema(sweep)
-    first_rows = {
-        old: rows.of(new * sweep.repetitions, {})
-        for old in set(old_points)
-        if (new := growth.point(old)) is not None
-    }
-    table = table.filter(pa.array([old in first_rows for old in old_points], pa.bool_()))
-    kept = [first_rows[old] for old in old_points if old in first_rows]
-    # The metrics of a new protocol are null in these rows.
-    copied = {"run", "seed", *result_columns(growth.earlier)} - {*axis_columns(sweep).values()}
-    columns = [
-        table[f.name] if f.name in copied else pa.array([row[f.name] for row in kept], f.type) for f in schema
-    ]
-    return pa.Table.from_arrays(columns, schema=schema)
+def _needed(table: pa.Table) -> Columns:
+    """Return the columns that `Reuse` reads. Those that an earlier format lacks are null."""
+    return {x: table[x].to_pylist() if x in table.column_names else [None] * len(table) for x in NEEDED}
 
 
-def _decode(data: bytes, growth: Growth) -> pa.Table | None:
-    """Return the renumbered rows of a Parquet file from before the sweep grew, or None if the file is damaged."""
+def renumbered(table: pa.Table, reuse: Reuse) -> pa.Table:
+    """Convert rows of an earlier sweep to rows of the present sweep, and leave out those that it cannot use."""
+    indices, renewed = reuse.renewed(_needed(table))
+    table = table.take(pa.array(indices, pa.int64()))
+    # The rows of another engine version keep their columns, which may not be today's.
+    has_same_columns = [*row_columns(reuse.earlier).items()] == [*row_columns(reuse.sweep).items()]
+    schema = table.schema.remove_metadata() if has_same_columns else arrow_schema(reuse.sweep)
+    kept = set(table.column_names) - set(axis_columns(reuse.earlier).values())
+
+    def column(field: pa.Field) -> pa.Array | pa.ChunkedArray:
+        if field.name in renewed:
+            return pa.array(renewed[field.name], field.type)
+        return table[field.name].cast(field.type) if field.name in kept else pa.nulls(len(table), field.type)
+
+    return pa.Table.from_arrays(list(map(column, schema)), schema=schema)
+
+
+def _decode(data: bytes, reuse: Reuse) -> pa.Table | None:
+    """Return the rows in a Parquet file of an earlier sweep, or None if the file is damaged."""
     if matches_checksum(data) is False:
         return None
     try:
         table = pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
         table.validate(full=True)
-        return renumbered(table.cast(arrow_schema(growth.earlier)), growth)
-    except OSError, ValueError, IndexError, pa.ArrowException:
+        return table.cast(arrow_schema(reuse.earlier))
+    except OSError, ValueError, pa.ArrowException:
         return None
 
 
 class EarlierRows:
-    """An index of a folder's earlier rows by run number. It is false if there are none.
+    """An index of the earlier rows that a sweep can use, by run number. It is false if there are none.
 
-    The constructor reads every file, and calls `poll` for each. Raises: ScenarioError
+    The constructor reads the files `names`, by default all earlier rows, and calls `poll` for each. Raises: ScenarioError
     """
 
-    def __init__(self, folder: Folder, sweep: Sweep, poll: Callable[[], None]) -> None:
-        self._folder, self._growths = folder, dict[str, Growth]()
+    def __init__(
+        self, folder: Folder, sweep: Sweep, poll: Callable[[], None], names: Iterable[str] | None = None
+    ) -> None:
+        self._folder, self._sweep, self._reuses = folder, sweep, dict[str, Reuse]()
         self._files: list[tuple[int, int, str]] = []  # the first run, the last run and the name
+        self.damaged: list[str] = []
+        self.has_other_values = False
+        """Whether a chunk has a row that is unusable only because of its automatic area or times."""
+        # Consecutive chunks mostly take their rows from the same few files.
+        self._rows_of = lru_cache(8)(lambda name: renumbered(self._read(name), self._reuses[name]))
         runs, failed = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
-        has_outdated = False
-        for name, data, growth in read_earlier(folder, sweep):
+        for name, data, reuse in extension.read_earlier(folder, sweep, names):
             poll()
-            if (table := _decode(data, growth)) is None:
-                sys.stderr.write(f"{name} in {folder} is damaged, and its runs will be simulated again\n")
+            if (table := _decode(data, reuse)) is None:
+                self.damaged.append(name)
                 continue
-            has_outdated |= table.num_rows < pq.read_metadata(pa.BufferReader(data)).num_rows
-            if table.num_rows:
-                self._growths[name] = growth
-                self._files.append((pc.min(table["run"]).as_py(), pc.max(table["run"]).as_py(), name))
-                runs.append(table["run"].to_numpy())
-                failed.append(table["run"].filter(table["error"].is_valid()).to_numpy())
-        if has_outdated:
-            sys.stderr.write(_OUTDATED)
+            indices, places = reuse.places(columns := _needed(table))
+            self.has_other_values |= reuse.has_other_values and bool(CHUNK.fullmatch(name))
+            if places:
+                self._reuses[name] = reuse
+                self._files.append((min(places), max(places), name))
+                runs.append(np.array(places))
+                failed.append(runs[-1][[columns["error"][k] is not None for k in indices]])
         self._runs, self._failed = np.unique(np.concatenate(runs)), np.unique(np.concatenate(failed))
         self._files.sort()
         self._longest = max((last - first for first, last, _ in self._files), default=0)
@@ -101,18 +98,58 @@ class EarlierRows:
         done, failed = (int(x.searchsorted(end) - x.searchsorted(first)) for x in (self._runs, self._failed))
         return done, failed
 
-    def new_run_like(self, run: int) -> int:
-        """Return this run, or a similar run if this run may be among the earlier rows."""
-        latest = max(self._growths.values(), key=lambda growth: growth.earlier.runs, default=None)
-        return run if latest is None else latest.new_run_like(run)
+    def new_runs(self, positions: Sequence[int]) -> list[int]:
+        """Return the runs at these positions among the runs that have no earlier row."""
+        new_before = self._runs - np.arange(len(self._runs))
+        return [k + int(new_before.searchsorted(k, "right")) for k in positions]
+
+    def finished_protocols(self) -> frozenset[str]:
+        """Return the names of the protocols whose runs all have earlier rows."""
+        sweep, (stride, specs) = self._sweep, self._sweep.protocol_axis
+        counts = np.bincount(self._runs // (stride * sweep.repetitions) % len(specs), minlength=len(specs))
+        unfinished = {
+            x.name for x, count in zip(specs, counts, strict=True) if count < sweep.runs // len(specs)
+        }
+        return frozenset(sweep.protocol_names) - unfinished
 
     def between(self, first: int, end: int) -> bytes:
         """Return the earlier rows of the runs `first` to `end` - 1 as a Parquet file, or nothing if there are none."""
+        return to_parquet(self._table(first, end)) if self.count(first, end)[0] else b""
+
+    def chunk(self, first: int, end: int, origin: str) -> bytes:
+        """Return the file of a chunk whose runs all have earlier rows."""
+        metadata = {FAILED: str(self.count(first, end)[1])}
+        return to_parquet(self._table(first, end).replace_schema_metadata(metadata), origin)
+
+    def _table(self, first: int, end: int) -> pa.Table:
+        """Return one earlier row for each of these runs that has any, in order."""
         # The files are sorted by their first run, and none spans more than `_longest` runs after it. So a binary
         # search narrows them down to the files that can overlap the range.
         start, stop = (bisect_left(self._files, (run,)) for run in (first - self._longest, end))
         names = [name for _, last, name in self._files[start:stop] if last >= first]
-        tables = map(_decode, self._folder.files.read_each(names), map(self._growths.__getitem__, names))
-        is_wanted = (pc.field("run") >= first) & (pc.field("run") < end)
-        wanted = [table.filter(is_wanted) for table in tables if table is not None]
-        return to_parquet(pa.concat_tables(wanted)) if wanted else b""
+        table = pa.concat_tables(map(self._rows_of, names))
+        table = table.filter((pc.field("run") >= first) & (pc.field("run") < end))
+        return table.take(np.unique(table["run"].to_numpy(), return_index=True)[1])
+
+    def _read(self, name: str) -> pa.Table:
+        if (table := _decode(self._folder.read(name), self._reuses[name])) is None:
+            raise DamagedFile(str(self._folder), name)
+        return table
+
+    def drop_copies(self, check_ownership: Callable[[], None]) -> None:
+        """Delete the earlier rows that the chunks contain with all their metrics. All chunks must be finished."""
+        backwards = {x: Reuse(self._sweep, x.earlier) for x in set(self._reuses.values())}
+        for name in filterfalse(extension.is_borrowed, self._reuses):
+            reuse = self._reuses[name]
+            table = self._read(name)
+            indices, runs = reuse.places(_needed(table))
+            points = (run // self._sweep.repetitions for run in runs)
+            copies = {k for k, point in zip(indices, points, strict=True) if backwards[reuse].points(point)}
+            if not copies:
+                continue
+            check_ownership()
+            if rest := [k for k in range(len(table)) if k not in copies]:
+                data = to_parquet(table.take(rest), stored_origin(self._folder.read(name)) or "")
+                self._folder.write(f"{name.rpartition('/')[0]}/{checksum(data)}.parquet", data)
+            self._folder.remove(name)
+        extension.remove_borrowed(self._folder)

@@ -10,6 +10,7 @@ steps are short, and look for a cancel after each file.
 """
 
 import json
+import sys
 import tempfile
 import threading
 import time
@@ -20,7 +21,7 @@ from functools import partial
 from math import inf
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep, extension, sources
+from engine.sweeps import Folder, Plan, Sweep, sources
 from engine.sweeps.baseline import baseline_first
 from engine.sweeps.folder import SOURCES_FILE
 from spark_batch.driver import repair
@@ -32,6 +33,7 @@ from spark_batch.driver.progress import ChunkCounter, Progress
 from spark_batch.driver.summary import Summaries
 from spark_batch.driver.waves import Waves
 from spark_batch.executor import shipping, tasks
+from spark_batch.executor.worker_state import task_document
 from spark_batch.spark.errors import Cancelled
 from spark_batch.spark.session import WAITING, Session, spark_name
 from spark_batch.spark.worker_check import check_workers
@@ -40,6 +42,8 @@ from spark_batch.store.ownership import Ownership, owned
 TRYING = "trying some runs"
 GRACE_S = 3.0
 """After Ctrl-C, local tasks get this long to stop by themselves, because Spark logs warnings for tasks that it kills."""
+_COPIED_RUNS = 2_000
+"""The size of the chunks if all runs have earlier rows, so that no run is timed."""
 
 
 class Job:
@@ -47,11 +51,12 @@ class Job:
 
     `on_progress` and `on_summary` are called from threads of the job. Passing `on_summary` means that somebody is waiting
     for the first statistics, so they take precedence over the runs. A run that needs more than `memory_mb` fails.
+    Without a `session`, only `play` works, and only if earlier rows supply all runs.
     """
 
     def __init__(
         self,
-        session: Session,
+        session: Session | None,
         folder: Folder,
         name: str,
         on_progress: Callable[[Progress], None] = lambda progress: None,
@@ -59,12 +64,17 @@ class Job:
         memory_mb: float | None = None,
     ) -> None:
         self._memory_mb = memory_mb
-        self.session, self.folder, self.tag = session, folder, f"ringcast {name}"
+        self._session, self.folder, self.tag = session, folder, f"ringcast {name}"
         self._on_progress, self._on_summary = on_progress, on_summary or (lambda: None)
         self.is_watched = on_summary is not None
         self._cancelled, self._ended = threading.Event(), threading.Event()
         self._latest = Progress(0, 0, 0)
         self._lifeline = ""
+
+    @property
+    def session(self) -> Session:
+        assert self._session is not None, "this sweep has runs to simulate"
+        return self._session
 
     def cancel(self, grace_s: float = 0.0) -> None:
         """Cancel the job and wait until it has ended. `play` then raises Cancelled. Tasks are killed after `grace_s`."""
@@ -150,19 +160,24 @@ class Job:
         self.folder.remove("_done")
         plan = repair.restore_plan(self.folder, sweep, stored_chunks)
         check_disk(sweep, self.folder)
-        # If the sweep has grown, these are the results that it had before.
+        # If the sweep has changed, these are the results that it can take from its earlier versions.
         earlier_rows = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
-        check_workers(
-            self.session, self.tag, self._report_step, self._cancelled.is_set, sweep_name=sweep.name
-        )
-        # Workers on other machines need a copy of Ringcast's code.
-        program = None if self.session.local else self._pack_program(sweep)
-        # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
-        run_s = inf
+        for name in earlier_rows.damaged:
+            sys.stderr.write(f"{name} in {self.folder} is damaged, and its rows are not used\n")
+        program, run_s = None, inf
+        if new_runs := sweep.runs - earlier_rows.count(0, sweep.runs)[0]:
+            sweep = replace(sweep, finished_protocols=earlier_rows.finished_protocols())
+            check_workers(
+                self.session, self.tag, self._report_step, self._cancelled.is_set, sweep_name=sweep.name
+            )
+            # Workers on other machines need a copy of Ringcast's code.
+            program = None if self.session.local else self._pack_program(sweep)
         if plan is None:
-            runs = list(map(earlier_rows.new_run_like, spread_out(sweep.runs, TRIED_RUNS)))
-            run_s = self._try_runs(sweep, runs, program, lifeline).mean
-            plan = plan_for(sweep, run_s, self.session.slots)
+            plan = Plan.of(sweep.runs, _COPIED_RUNS, _COPIED_RUNS, 1)
+            if new_runs:  # time a few of them to choose the size of the chunks
+                runs = earlier_rows.new_runs(spread_out(new_runs, TRIED_RUNS))
+                run_s = self._try_runs(sweep, runs, program, lifeline).mean
+                plan = plan_for(sweep, run_s, self.session.slots)
             ownership.check()
             self.folder.write_plan(plan)
         self._store_plugins(sweep, ownership)
@@ -173,7 +188,9 @@ class Job:
             found=repair.remove_unusable(self.folder, plan, stored_chunks),
             earlier=earlier_rows.count,
         )
-        summaries = Summaries(self.session, sweep, self.folder, plan, self.tag, self._stop_if_cancelled)
+        if earlier_rows:
+            self._copy_earlier(earlier_rows, counter, origin, ownership)
+        summaries = Summaries(self._session, sweep, self.folder, plan, self.tag, self._stop_if_cancelled)
         if counter.done < sweep.runs:
             with Waves(
                 self.session, sweep, plan, self.tag, program, origin, earlier_rows, lifeline, self._memory_mb
@@ -188,9 +205,20 @@ class Job:
         summaries.write_final(counter.done, counter.failed)
         self._on_summary()
         ownership.check()
-        extension.remove_earlier(self.folder)
+        earlier_rows.drop_copies(ownership.check)
         self.folder.finish()
         self._report(counter.progress())
+
+    def _copy_earlier(
+        self, rows: EarlierRows, counter: ChunkCounter, origin: str, ownership: Ownership
+    ) -> None:
+        """Write the missing chunks whose runs all have earlier rows, which takes no task."""
+        for number in range(counter.plan.chunks):
+            first, end = counter.plan.chunk(number)
+            if number not in counter.chunks and rows.count(first, end)[0] == end - first:
+                self._stop_if_cancelled()
+                ownership.check()
+                counter.store(number, rows.chunk(first, end, origin))
 
     def _store_plugins(self, sweep: Sweep, ownership: Ownership) -> None:
         """Write the source of the sweep's plug-ins into the folder, unless it is there already."""
@@ -250,7 +278,7 @@ class Job:
     def _pack_program(self, sweep: Sweep) -> shipping.Program:
         """Pack the sources and the sweep's compiled code for workers on other machines."""
         self._report_step("packing the program, compiling it where that is new")
-        return tasks.ship(json.dumps(sweep.plain), self._stop_if_cancelled, self._memory_mb)
+        return tasks.ship(task_document(sweep), self._stop_if_cancelled, self._memory_mb)
 
     def _try_runs(
         self, sweep: Sweep, runs: list[int], program: shipping.Program | None, lifeline: str
@@ -259,7 +287,7 @@ class Job:
         titles, name = list[str](), spark_name("trial runs", sweep.name)
         self._report_step(TRYING)
         while True:
-            task = tasks.trial_task(json.dumps(sweep.plain), program, lifeline, titles, runs, self._memory_mb)
+            task = tasks.trial_task(task_document(sweep), program, lifeline, titles, runs, self._memory_mb)
             self._stop_if_cancelled()
             [answer] = self.session.run_tagged(self.tag, partial(self.session.collect, task, 1), title=name)
             self._stop_if_cancelled()

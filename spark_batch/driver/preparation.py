@@ -1,27 +1,77 @@
-"""Prepares a folder for a job: checks the free disk space, and converts the folder of a sweep that has grown."""
+"""Prepares a folder for a job: checks the free disk space, and converts the folder of a sweep that has changed."""
 
 import shutil
+import sys
 from contextlib import suppress
 from math import ceil
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep, extension
+from engine.sweeps import Folder, Sweep, extension, sweep_id
 from engine.sweeps.damage import DamagedFile
+from engine.sweeps.folder import chunk_name
 from engine.sweeps.rows import disk_bytes
+from engine.sweeps.stored_goal import with_recorded_metrics
+from spark_batch.driver.earlier_rows import EarlierRows
 from spark_batch.store.ownership import owned
 
 SPARE_BYTES = 50_000_000
 """The free space that a sweep needs besides its estimated rows."""
 
 
+def with_recorded_values(sweep: Sweep, folder: Folder) -> Sweep:
+    """Return the sweep as the folder continues it: with the metrics of earlier goals, and with its automatic values.
+
+    The rivals that the sweep has lost still decide its automatic values if that saves runs.
+    """
+    sweep = with_recorded_metrics(sweep, folder)
+    try:
+        stored = folder.sweep()
+        if sweep_id(stored) == sweep_id(sweep):
+            return sweep
+        versions = [stored, *extension.versions(folder).values()]
+        choices = {sweep_id(x): x for x in (sweep, *(extension.sharing_with(x, sweep) for x in versions))}
+        if sweep_id(stored) in choices or len(choices) == 1:
+            return choices.get(sweep_id(stored), sweep)
+
+        def merit(choice: Sweep) -> tuple[int, bool, bool]:
+            """With equally many rows, prefer a version that returns, and then the present automatic values."""
+            rows, is_known = _usable_rows(folder, choice), sweep_id(choice) in map(sweep_id, versions)
+            return rows.count(0, choice.runs)[0], is_known, not rows.has_other_values
+
+        return max(choices.values(), key=merit)
+    except OSError, ScenarioError:  # the folder is new, or claiming it reports the error
+        return sweep
+
+
+def _usable_rows(folder: Folder, sweep: Sweep) -> EarlierRows:
+    names = [*map(chunk_name, folder.chunks()), *extension.stored_files(folder)]
+    return EarlierRows(folder, sweep, lambda: None, names)
+
+
+def announce_change(folder: Folder, sweep: Sweep) -> int | None:
+    """Say how many runs the folder keeps for a changed sweep, and return the number of new runs. None: it is unchanged.
+
+    Raises: ScenarioError
+    """
+    if folder.sweep_id() == sweep_id(sweep):
+        return None
+    folder.check_document()
+    rows = _usable_rows(folder, sweep)
+    kept = rows.count(0, sweep.runs)[0]
+    is_delayed = rows.has_other_values and kept < sweep.runs
+    why = "; some are simulated again, because their automatic times or area have changed" * is_delayed
+    sys.stderr.write(f"the sweep has changed: keeping {kept:,} runs, simulating {sweep.runs - kept:,}{why}\n")
+    return sweep.runs - kept
+
+
 def extend_folder(folder: Folder, sweep: Sweep) -> None:
-    """If the folder holds the same sweep with fewer seeds or values, convert it so that `sweep` reuses its finished runs.
+    """If the claimed folder holds another version of the sweep, convert it so that `sweep` reuses its finished runs.
 
     Raises: ScenarioError
 
-    Call this only after Spark has started, so that a failed start leaves a complete sweep complete.
+    If the sweep needs Spark, call this only after it has started, so that a failed start leaves a complete sweep complete.
     """
-    if extension.extends(sweep, folder.sweep()):
+    if folder.sweep_id() != sweep_id(sweep):
         check_disk(sweep, folder)
         with owned(folder, "job") as ownership:
             extension.extend(folder, sweep, ownership.check)

@@ -32,7 +32,7 @@ class Progress:
 class ChunkCounter:
     """Counts the runs in finished chunks: those that the folder has at first, and those that are stored through it.
 
-    `found`: the usable chunks of the folder, if they are known already. `earlier`: `EarlierRows.count` of a grown
+    `found`: the usable chunks of the folder, if they are known already. `earlier`: `EarlierRows.count` of a changed
     sweep. The reported progress includes these runs, also before a chunk has them.
     """
 

@@ -52,9 +52,12 @@ def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataF
     schema = ", ".join(
         f"`{name.replace('`', '``')}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items()
     )
-    # Spark treats a path as a glob pattern, so escape the special characters.
-    escaped_paths = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)
-    return spark.read.schema(schema).parquet(*escaped_paths, recursiveFileLookup=True)
+    return spark.read.schema(schema).parquet(*map(literal_path, paths), recursiveFileLookup=True)
+
+
+def literal_path(path: Path) -> str:
+    """Return a path for Spark's readers, which would treat its special characters as a glob pattern."""
+    return re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path))
 
 
 class Summaries:

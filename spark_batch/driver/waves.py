@@ -5,7 +5,6 @@ Several run at a time, with two chunks for each slot among them: a slow task del
 one result for each task, however many attempts it has started.
 """
 
-import json
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from functools import partial
@@ -18,6 +17,7 @@ from engine.sweeps.rows import run_bytes
 from spark_batch.driver.earlier_rows import EarlierRows
 from spark_batch.executor import tasks
 from spark_batch.executor.shipping import Program
+from spark_batch.executor.worker_state import task_document
 from spark_batch.spark.broadcast import broadcast
 from spark_batch.spark.errors import Cancelled
 from spark_batch.spark.session import Session, spark_name
@@ -89,7 +89,7 @@ class Waves:
     """Simulates chunks of one sweep on Spark. `program` is None if the workers have Ringcast installed.
 
     Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
-    `earlier` has the runs that an extended sweep need not simulate. For the other arguments, see `tasks.rows_task`.
+    `earlier` has the runs that a changed sweep need not simulate. For the other arguments, see `tasks.rows_task`.
     """
 
     def __init__(
@@ -107,7 +107,7 @@ class Waves:
         self._session, self._plan, self._tag, self._earlier = session, plan, tag, earlier
         self._title = spark_name("runs", sweep.name)
         self._chunk_bytes = plan.size * run_bytes(sweep)
-        self._task = tasks.rows_task(json.dumps(sweep.plain), program, origin, lifeline, memory_mb)
+        self._task = tasks.rows_task(task_document(sweep), program, origin, lifeline, memory_mb)
         self._sent = ExitStack()
 
     def __enter__(self) -> Self:

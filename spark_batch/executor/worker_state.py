@@ -1,7 +1,9 @@
 """Caches the parsed sweeps and the loaded compiled code in each process that simulates runs."""
 
 import gc
+import json
 from collections.abc import Callable
+from dataclasses import replace
 from functools import lru_cache
 
 from engine.compiled.permission import NotCompiled, compiling_is
@@ -18,10 +20,18 @@ _loaded: set[str] = set()
 _frozen: set[str] = set()
 
 
+def task_document(sweep: Sweep) -> str:
+    """Return the sweep as text for `parse_sweep`: its canonical document, and the protocols whose code is not needed."""
+    finished = sorted(sweep.finished_protocols)
+    return json.dumps(sweep.plain | ({"finished_protocols": finished} if finished else {}))
+
+
 @lru_cache(8)
 def parse_sweep(document: str) -> Sweep:
     """Parse a canonical sweep document that has already been checked."""
-    return load_sweep(document, checked=True)
+    plain = json.loads(document)
+    finished = frozenset(plain.pop("finished_protocols", ()))
+    return replace(load_sweep(plain, checked=True), finished_protocols=finished)
 
 
 def needed_code(sweep: Sweep) -> dict[str, int]:
@@ -44,7 +54,11 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
             example_runs.setdefault(code_name(sweep, run), run)
     if not sweep.axes:
         example_runs[code_name(sweep, 0)] = 0
-    return example_runs
+    return {
+        name: run
+        for name, run in example_runs.items()
+        if sweep.protocol_name(run // sweep.repetitions) not in sweep.finished_protocols
+    }
 
 
 def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: None) -> Sweep:

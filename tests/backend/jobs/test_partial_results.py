@@ -16,6 +16,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.extension import extend
 from spark_batch.driver.earlier_rows import EarlierRows
+from spark_batch.driver.preparation import announce_change
 from spark_batch.driver.progress import ChunkCounter
 from spark_batch.executor.chunks import play_runs, to_parquet
 from spark_batch.executor.play import Player
@@ -152,6 +153,7 @@ def test_a_new_value_that_delays_the_start_replaces_finished_runs_with_a_note(tm
     folder.write_plan(Plan.of(1, per_chunk=1, per_small=1, regions=1))
     simulate(folder, 0)
     assert count_merged(tmp_path.parent, Submission.of(grown), [tmp_path.name]) == kept
+    assert announce_change(folder, grown) == 2 - kept
     extend(folder, grown, lambda: None)
     assert EarlierRows(folder, grown, lambda: None).count(0, 2) == (kept, 0)
     assert ("simulated again" in capsys.readouterr().err) == (not kept)

@@ -100,9 +100,8 @@ def test_a_sweep_is_not_resumed_after_its_plug_in_changes_but_stays_readable(tmp
     sweep, folder = load_sweep(SWEEP), Folder(tmp_path / "out")
     folder.claim(sweep)
     register(written(tmp_path, "% 256", "% 128"))
-    for resume in (lambda: folder.claim(load_sweep(sweep.plain)), folder.begin):
-        with pytest.raises(ScenarioError, match="the plug-in my-flood has changed"):
-            resume()
+    with pytest.raises(ScenarioError, match="the plug-in my-flood has changed"):
+        folder.begin()
     assert (folder.sweep_id(), folder.sweep().metrics) == (sweep_id(sweep), sweep.metrics)
 
 

@@ -8,9 +8,9 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from engine.sweeps.growth import growth
 from engine.sweeps.metrics import FAMILIES
 from engine.sweeps.problems import Problems, sweep_warnings
+from engine.sweeps.reuse import Reuse
 from engine.sweeps.run_time import optima_seconds
 from spark_batch.executor.play import Player
 from tests.engine.support import publish, subscribe
@@ -55,7 +55,7 @@ def test_a_document_keeps_the_name_of_a_family_and_can_grow():
     assert small.plain["metrics"] == ["missed_by.ring", "missed_by"]
     assert sorted(small.metrics) == sorted(FAMILIES["missed_by"])
     assert load_sweep(small.plain, checked=True).metrics == small.metrics
-    assert list(map(growth(small, large).point, range(2))) == [0, 2]
+    assert list(map(Reuse(small, large).points, range(2))) == [[0], [2]]
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep, sweep_id
-from engine.sweeps.growth import growth
+from engine.sweeps.reuse import Reuse
 from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
 from tests.engine.support import document_of
 
@@ -86,8 +86,9 @@ def test_a_folder_accepts_every_goal_over_its_metrics_and_keeps_the_latest(tmp_p
         keep_goal(folder, sweep.goal)
         latest = sweep_with(goal).goal or latest
         assert read_goal(folder) == latest
-    with pytest.raises(ScenarioError, match="not recorded in this sweep"):
-        with_recorded_metrics(sweep_with(BYTES | {"minimise": "air_time_s"}), folder)
+    assert (
+        "air_time_s" in with_recorded_metrics(sweep_with(BYTES | {"minimise": "air_time_s"}), folder).metrics
+    )
     (tmp_path / "goal.json").write_text("{")
     assert read_goal(folder) is None
 
@@ -98,7 +99,7 @@ def test_a_sweep_with_a_goal_grows_by_a_protocol_that_has_other_default_metrics(
         sweep_with(BYTES, PROTOCOLS | {"values": [{"name": "psvr"}, {"name": "flooding"}]}),
     )
     assert {*small.metrics} < {*large.metrics}
-    assert growth(small, large).point(0) == 1
+    assert Reuse(small, large).points(0) == [1]
 
 
 def test_a_users_own_sweep_json_gets_the_seeds_of_a_goal_unless_an_earlier_release_ran_it(tmp_path):

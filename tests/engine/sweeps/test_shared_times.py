@@ -11,7 +11,7 @@ from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import written_into
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.sweeps import checks, shared_times
-from engine.sweeps.growth import growth
+from engine.sweeps.reuse import Reuse
 from engine.sweeps.static_runs import play_routes
 from tests.engine.sweeps.test_automatic import RANDOM, alone, rows_of, sweep_of
 
@@ -144,15 +144,23 @@ def test_rivals_on_one_radio_build_one_network_for_each_seed(monkeypatch):
     assert built == [1, 2]
 
 
+def timed_rows(sweep):
+    """Return the columns that `Reuse` reads, with the times that the runs share."""
+    places = [divmod(run, sweep.repetitions) for run in range(sweep.runs)]
+    times = [json.dumps(sweep.shared_times.of(sweep.digits(point), k)) for point, k in places]
+    seeds = list(map(sweep.seed, range(sweep.runs)))
+    return {"point": [x for x, _ in places], "seed": seeds, "error": [None] * sweep.runs, "automatic": times}
+
+
 def test_a_grown_sweep_keeps_its_rows_unless_the_new_value_delays_the_start():
     def kept(before, after):
-        grown = growth(*(sweep_of(PSVR, (LEASE, values), repetitions=2) for values in (before, after)))
-        return [grown.point(point) for point in range(len(before))]
+        small, large = (sweep_of(PSVR, (LEASE, values), repetitions=2) for values in (before, after))
+        return [run // 2 for run in Reuse(small, large).places(timed_rows(small))[1][::2]]
 
     assert kept([2, 120], [2, 30, 120]) == [0, 2]
     assert kept([120], [2, 120]) == [1]
-    assert kept([2, 30], [2, 30, 120]) == [None, None]
-    assert kept([2], [2, 120]) == [None]
+    assert kept([2, 30], [2, 30, 120]) == []
+    assert kept([2], [2, 120]) == []
 
 
 @pytest.mark.parametrize("most_combined", [1, 100])
@@ -176,18 +184,19 @@ def test_a_start_that_another_axis_writes_does_not_hide_the_slowest_rival():
 @pytest.mark.parametrize(
     ("axis", "before", "added", "kept", "seeds"),
     [
-        (LEASE, [30, 60, 90, 120], 2, 0, {1}),
-        ("radio", [{"loss": 0.1}, {"delay_s": 0.01}], {"delay_s": 0.02}, 0, set()),
-        (LEASE, [2, 30], 120, None, {1}),
+        (LEASE, [30, 60, 90, 120], 2, 12, {1}),
+        ("radio", [{"loss": 0.1}, {"delay_s": 0.01}], {"delay_s": 0.02}, 6, set()),
+        (LEASE, [2, 30], 120, 0, {1}),
     ],
 )
 def test_growth_examines_no_further_seed_if_the_result_is_known(
     monkeypatch, axis, before, added, kept, seeds
 ):
-    grown = growth(*(sweep_of(PSVR, (axis, x), repetitions=50) for x in (before, [*before, added])))
+    small, large = (sweep_of(PSVR, (axis, x), repetitions=3) for x in (before, [*before, added]))
+    rows = timed_rows(small)
     built, build = set(), Scenario.network
     monkeypatch.setattr(Scenario, "network", lambda self, **kw: built.add(self.seed) or build(self, **kw))
-    assert (grown.point(0), built) == (kept, seeds)
+    assert (len(Reuse(small, large).places(rows)[1]), built) == (kept, seeds)
 
 
 def test_the_checks_of_a_sweep_see_the_shared_times():

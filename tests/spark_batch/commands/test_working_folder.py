@@ -58,7 +58,8 @@ def test_the_sweep_command_writes_its_results_and_refuses_a_used_output_folder(f
     again = ringcast(*words)
     assert again.returncode == 2
     assert "--resume" in again.stderr
-    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(sweep(repetitions=1).plain))
+    other = of.plain | {"base": of.base | {"duration_s": 7}}
+    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(other))
     assert changed.returncode == 2
     assert "it holds another sweep" in changed.stderr
 

@@ -9,6 +9,7 @@ from argparse import ArgumentParser
 from itertools import count
 from types import SimpleNamespace
 
+import pyarrow.parquet as pq
 import pytest
 from pyarrow import fs
 
@@ -175,7 +176,7 @@ def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind
         missing = [row for row in expected[k] if (row["radio.loss"], row["seed"]) not in kept]
         assert set(simulated) == {(row["point"], row["seed"]) for row in missing}
         assert Folder(path).done
-        assert not any(Folder(path).names("earlier-rows"))
+        assert not extension.stored_files(Folder(path))
     assert changes > 15
     assert len(had) == 6
 
@@ -199,7 +200,12 @@ def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(
 
 
 @support.unequal_reach
-def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(session, tmp_path):
+def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(
+    session, tmp_path, monkeypatch
+):
+    small = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
+    earlier_rows = small.collect()
+    monkeypatch.setattr(data_frame, "BATCH_VALUES", 0)  # large results are read lazily
     earlier = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
     assert earlier.cache().count() == sweep(2).runs  # Spark must not return these rows for the extension
     larger = with_losses(5, 0.2, 0.3, 0.4)
@@ -209,20 +215,20 @@ def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_s
     ]
     for frame in frames:
         assert [row.asDict() for row in frame.collect()] == support.plain_loop(larger)
-    with pytest.raises(Exception, match=r"has been extended|FAILED_READ_FILE"):
+    assert small.collect() == earlier_rows
+    with pytest.raises(Exception, match=r"has changed|FAILED_READ_FILE"):
         earlier.unpersist().select("seed").collect()
     extended, fresh = Folder(tmp_path / "extended"), Folder(tmp_path / "fresh")
-    assert sorted(extended.files.entries()) == sorted(fresh.files.entries())
+    assert {*extended.files.entries()} == {*fresh.files.entries(), "earlier-rows"}
     for name in ("sweep.json", "summary.json", "summary.parquet/part-000000.parquet"):
         assert extended.read(name) == fresh.read(name)
 
 
-def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetitions(
-    simulated, tmp_path, capsys
-):
+def test_the_command_extends_a_sweep_without_resume(simulated, tmp_path, capsys):
     def command(repetitions):
         (tmp_path / "in.json").write_text(json.dumps(DOCUMENT | {"repetitions": repetitions}))
         sweep_command.add_options(parser := ArgumentParser())
+        parser.set_defaults(plugin=[])
         return sweep_command.run(
             parser.parse_args([str(tmp_path / "in.json"), "--out", str(tmp_path / "out")])
         )
@@ -230,55 +236,51 @@ def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetition
     play(Folder(tmp_path / "out"), sweep(1))
     simulated.clear()
     assert command(3) == 0
-    assert "extending the sweep from 2 to 6 runs" in capsys.readouterr().err
+    assert "keeping 2 runs, simulating 4" in capsys.readouterr().err
     assert set(simulated) == {(0, 8), (0, 9), (1, 8), (1, 9)}
-    with pytest.raises(ScenarioError, match=r"differs in repetitions.*repetitions of 3 or more"):
-        command(2)
     assert support.rows(Folder(tmp_path / "out")) == support.plain_loop(sweep(3))
 
 
 @pytest.mark.usefixtures("own_registry")
-def test_extending_a_sweep_is_refused_and_changes_no_file_if_its_settings_engine_or_plugin_differ(
+def test_extending_a_sweep_is_refused_and_changes_no_file_if_its_scenarios_or_engine_differ(
     simulated, tmp_path
 ):
     def refused(message, **changes):
         before = {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
         with pytest.raises(ScenarioError, match=message):
-            play(Folder(out.path), sweep(3, base=GRID, **changes))
+            play(Folder(out.path), sweep(3, **{"base": GRID} | changes))
         assert before == {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
 
     register(written(tmp_path))
     play(out := Folder(tmp_path / "out"), sweep(1, base=GRID))
-    refused("differs in first_seed, repetitions", first_seed=8)
-    register(written(tmp_path, "% 256", "% 128"))
-    refused("the plug-in my-flood has changed")
-    register(written(tmp_path))
+    refused("differs in base, repetitions.*a scenario in common", base=GRID | {"duration_s": 7})
     out.write("sweep.json", json.dumps(sweep(3, base=GRID).plain).encode())
-    refused("raise repetitions in a copy")
+    refused("edit a copy")
     out.write("sweep.json", json.dumps(sweep(1, base=GRID).plain).encode())
     out.write("versions.json", b'{"format": 3, "engine": "2.2.0"}')
     refused(r"simulated by engine 2\.2\.0")
 
 
-def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_rows_again(
+def test_extending_a_sweep_refuses_rows_without_their_document_and_simulates_damaged_rows_again(
     simulated, tmp_path, capsys
 ):
     play(out := Folder(tmp_path), sweep(1))
     extension.extend(out, sweep(2), lambda: None)
-    document, edited = out.read("sweep.json"), sweep(2, first_seed=1)
-    out.write("sweep.json", json.dumps(edited.plain).encode())
-    for use in (lambda: ringcast.read_sweep(tmp_path), lambda: play(Folder(tmp_path), edited)):
+    document = out.read("earlier-rows/1/sweep.json")
+    out.remove("earlier-rows/1/sweep.json")
+    for use in (lambda: ringcast.read_sweep(tmp_path), lambda: play(Folder(tmp_path), sweep(2))):
         with pytest.raises(ScenarioError, match="does not belong to the sweep"):
             use()
-    out.write("sweep.json", document)
-    name, _ = extension.earlier_files(out)
+    out.write("earlier-rows/1/sweep.json", document)
+    name = extension.earlier_files(out)[0]
+    lost = pq.read_metadata(tmp_path / name).num_rows
     out.write(name, out.read(name)[:-9])
     with pytest.raises(ScenarioError, match=f"{name} is damaged"):
         ringcast.read_sweep(tmp_path)
     simulated.clear()
     play(Folder(tmp_path), sweep(2))
     assert f"{name} in {tmp_path} is damaged" in capsys.readouterr().err
-    assert (len(set(simulated)), support.rows(Folder(tmp_path))) == (3, support.plain_loop(sweep(2)))
+    assert (len(set(simulated)), support.rows(Folder(tmp_path))) == (2 + lost, support.plain_loop(sweep(2)))
 
 
 def test_an_interrupted_extension_answers_a_goal_beside_the_plan_of_the_smaller_sweep(simulated, tmp_path):
@@ -293,6 +295,7 @@ def test_a_goal_is_answered_while_a_finished_extension_deletes_its_earlier_rows(
     play(out := Folder(tmp_path / "out"), sweep(2))
     expected, listed = decision(tmp_path, "out", GOAL), extension.earlier_files
     extension.copy_rows(out, out)
+    out.remove("_done")
 
     def list_and_delete(folder):
         names = listed(folder)
@@ -315,10 +318,10 @@ def test_a_folder_whose_rows_have_other_columns_is_refused_and_stays_readable(
     for number in list(out.chunks()):
         (table,) = read_runs(out, [number])
         out.write(chunk_name(number), to_parquet(table.drop_columns("titled_warnings"), out.origin))
-    before = {path: path.read_bytes() for path in tmp_path.rglob("*.parquet")}
+    before = {path: path.read_bytes() for path in tmp_path.rglob("part*.parquet")}
     with pytest.raises(ScenarioError, match=r"other columns \(titled_warnings\)"):
         play(Folder(tmp_path), sweep(repetitions))
-    assert before == {path: path.read_bytes() for path in tmp_path.rglob("*.parquet")}
+    assert before == {path: path.read_bytes() for path in tmp_path.rglob("part*.parquet")}
     assert len(stored(out)) == 2
 
 
@@ -392,6 +395,7 @@ GROWTHS = {
 
 
 @pytest.mark.parametrize("case", GROWTHS)
+@pytest.mark.filterwarnings("ignore:.*The delivery ratio covers only")
 @support.unequal_reach
 def test_a_sweep_with_further_values_equals_a_sweep_that_had_them_from_the_start(case, simulated, tmp_path):
     old, new, missing = GROWTHS[case]
@@ -401,5 +405,7 @@ def test_a_sweep_with_further_values_equals_a_sweep_that_had_them_from_the_start
     play(Folder(tmp_path), larger := sweep(1, axes=new, **changes))
     assert len(set(simulated)) == missing
     assert support.rows(Folder(tmp_path)) == support.plain_loop(larger)
-    with pytest.raises(ScenarioError, match=r"differs in axes.*keep all their values"):
-        play(Folder(tmp_path), sweep(9, axes=old, **changes))
+    simulated.clear()
+    play(Folder(tmp_path), smaller := sweep(1, axes=old, **changes))
+    assert not simulated
+    assert support.rows(Folder(tmp_path)) == support.plain_loop(smaller)

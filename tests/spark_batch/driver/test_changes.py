@@ -1,0 +1,214 @@
+"""Tests that a folder accepts a changed sweep, simulates only its new runs, and keeps its earlier versions."""
+
+import json
+import shutil
+from argparse import ArgumentParser
+from itertools import count
+
+import pyarrow.parquet as pq
+import pytest
+
+import ringcast
+from engine import registry
+from engine.core.errors import ScenarioError
+from engine.registry import register
+from engine.sweeps import Folder, extension, load_sweep
+from engine.sweeps.reuse import Reuse
+from spark_batch.commands import sweep as sweep_command
+from spark_batch.spark import session as sessions
+from tests.engine.plugins.support import written
+from tests.spark_batch import support
+from tests.spark_batch.driver.test_extension import (  # noqa: F401
+    DOCUMENT,
+    axis,
+    opened,
+    play,
+    play_until,
+    simulated,
+    sweep,
+)
+
+pytestmark = [pytest.mark.slow, support.unequal_reach, pytest.mark.usefixtures("own_registry")]
+
+RIVALS = [axis("protocol.name", "flooding", "my-flood")]
+TWICE = ("net.broadcast(v, m)", "net.broadcast(v, m)\n        net.broadcast(v, m)")
+LOSSES = DOCUMENT["axes"][0]
+
+
+@pytest.fixture(autouse=True)
+def _no_trial_process(monkeypatch):
+    """Starting a process to try the plug-ins would take most of the time."""
+    monkeypatch.setattr("spark_batch.data_frame.check_transfer", lambda *_: None)
+
+
+def with_plugin(tmp_path, *edit):
+    register(written(tmp_path, *edit))
+    return sweep(2, axes=RIVALS, compare=None)
+
+
+def earlier_rows(path):
+    return sum(pq.read_metadata(x).num_rows for x in path.glob("earlier-rows/*/*.parquet"))
+
+
+CHANGES = {
+    "another value": ({"axes": [axis("radio.loss", 0.3, 0.2)]}, 2, 2),
+    "fewer values": ({"axes": [axis("radio.loss", 0.4)]}, 0, 2),
+    "fewer seeds": ({"repetitions": 1}, 0, 2),
+    "later seeds": ({"first_seed": 8}, 2, 2),
+    "fewer metrics": ({"metrics": ["delivery_ratio"]}, 0, 4),
+    "one more metric": ({"metrics": ["all_transmissions", "delivery_ratio", "delay_s.p97"]}, 4, 4),
+    "a count that every row has": ({"metrics": ["all_transmissions", "delivery_ratio", "received"]}, 0, 0),
+    "titles": ({"name": "Loss", "axes": [LOSSES | {"name": "loss", "labels": ["low", "high"]}]}, 0, 0),
+    "another axis": ({"axes": [axis("topology.n", 4, 3), LOSSES]}, 4, 0),
+    "a value in the base": (
+        {"axes": [], "compare": None, "base": DOCUMENT["base"] | {"radio": {"loss": 0.4}}},
+        0,
+        2,
+    ),
+}
+
+
+@pytest.mark.parametrize("case", CHANGES)
+def test_a_changed_sweep_simulates_only_its_new_runs_and_can_go_back(case, simulated, tmp_path, capsys):  # noqa: F811
+    changes, new, set_aside = CHANGES[case]
+    first, changed = sweep(2), load_sweep(DOCUMENT | {"repetitions": 2} | changes)
+    expected = [support.plain_loop(x) for x in (first, changed)]
+    play(Folder(tmp_path), first)
+    simulated.clear()
+    play(Folder(tmp_path), changed)
+    assert f"keeping {changed.runs - new} runs, simulating {new}\n" in capsys.readouterr().err
+    assert (len(set(simulated)), earlier_rows(tmp_path)) == (new, set_aside)
+    assert support.rows(Folder(tmp_path)) == expected[1]
+    assert ringcast.read_sweep(tmp_path, version=1)._table.to_pylist() == expected[0]
+    simulated.clear()
+    play(Folder(tmp_path), first)
+    assert (simulated, support.rows(Folder(tmp_path))) == ([], expected[0])
+
+
+def test_rows_without_their_metrics_of_healing_equal_those_of_unjudged_runs(simulated, tmp_path):  # noqa: F811
+    changes = {"base": DOCUMENT["base"] | {"protocol": {"name": "psvr"}}, "axes": [], "compare": None}
+    changes["base"] |= {"workload": {}, "duration_s": 60}
+    play(Folder(tmp_path), sweep(1, **changes, metrics=["bytes", "healed_s", "missed_by"]))
+    assert support.rows(Folder(tmp_path))[0]["worst_why"] == "power-on"
+    simulated.clear()
+    play(Folder(tmp_path), fewer := sweep(1, **changes, metrics=["bytes"]))
+    assert not simulated
+    assert support.rows(Folder(tmp_path)) == support.plain_loop(fewer)
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_an_edit_of_a_plug_in_repeats_only_its_runs_and_each_version_stays_reproducible(simulated, tmp_path):  # noqa: F811
+    out, digests = tmp_path / "out", []
+    for edit, new in (((), range(2)), (TWICE, [1]), (("% 256", "% 128"), [1]), (TWICE, [])):
+        simulated.clear()
+        play(Folder(out), edited := with_plugin(tmp_path, *edit))
+        assert {point for point, _ in simulated} == set(new)
+        rows = support.plain_loop(edited)
+        assert support.rows(Folder(out)) == rows
+        digests.append([row["digest"] for row in rows])
+    assert digests[0] != digests[1]
+    assert earlier_rows(out) == 2 + 2  # those of the other two sources, and no rival's
+    del registry.PROTOCOLS["my-flood"]
+    versions = ringcast.read_sweep(out).versions
+    assert versions[["version", "differs_in"]].values.tolist() == [[1, "plugins"], [2, ""], [3, "plugins"]]
+    for version in (1, 2, 3):
+        assert ringcast.read_sweep(out, version=version).rows["digest"].tolist() == digests[version - 1]
+    first = ringcast.read_sweep(out, version=1)
+    assert first.plugins["my-flood"] == written(tmp_path).read_text()
+    with pytest.raises(ScenarioError, match="trust_plugins"):
+        first.reproduce(3)
+    assert "my-flood" not in registry.PROTOCOLS
+    assert first.reproduce(3, trust_plugins=True).digest == digests[0][3]
+    shutil.rmtree(out / "earlier-rows/1")
+    with pytest.raises(ScenarioError, match="one of 2, 3"):
+        ringcast.read_sweep(out, version=1)
+
+
+@pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_an_edit_loses_no_row_and_no_source_if_killed_at_any_moment(kind, simulated, tmp_path):  # noqa: F811
+    edits = (), TWICE
+    expected = [support.plain_loop(with_plugin(tmp_path, *edit)) for edit in edits]
+    play(opened(tmp_path / "first", kind), with_plugin(tmp_path))
+    for changes in count():
+        path = shutil.copytree(tmp_path / "first", tmp_path / str(changes))
+        if play_until(path, kind, with_plugin(tmp_path, *TWICE), changes):
+            break
+        simulated.clear()
+        for k in (changes % 2, 1 - changes % 2):  # the edit is undone or continued first
+            play(opened(path, kind), with_plugin(tmp_path, *edits[k]))
+            assert support.rows(Folder(path)) == expected[k]
+            assert k or not simulated or changes % 2
+        assert {point for point, _ in simulated} <= {1}
+        assert earlier_rows(path) == 2
+        other = ringcast.read_sweep(path, version=1 + changes % 2)
+        assert other._table.to_pylist() == expected[changes % 2]
+        assert (TWICE[1] in other.plugins["my-flood"]) == changes % 2
+    assert changes > 20
+
+
+def test_an_interrupted_mistake_is_taken_back_without_spark(simulated, tmp_path, monkeypatch, capsys):  # noqa: F811
+    goal = {"maximise": "delivery_ratio", "choose": ["radio.loss"]}
+    play(Folder(out := tmp_path / "out"), sweep(3, goal=goal))
+    extension.extend(Folder(out), sweep(30_000), lambda: None)
+    monkeypatch.setattr(sessions, "connect", None)
+    (tmp_path / "in.json").write_text(json.dumps(DOCUMENT | {"repetitions": 3, "goal": goal}))
+    sweep_command.add_options(parser := ArgumentParser())
+    parser.set_defaults(plugin=[])
+    assert sweep_command.run(parser.parse_args([str(tmp_path / "in.json"), "--out", str(out)])) == 0
+    printed = capsys.readouterr()
+    assert "keeping 6 runs, simulating 0" in printed.err
+    assert "no answer yet" not in printed.out.lower()
+    assert (Folder(out).done, support.rows(Folder(out))) == (True, support.plain_loop(sweep(3)))
+
+
+def test_a_folder_keeps_the_automatic_times_of_a_rival_that_its_sweep_has_lost(simulated, tmp_path, capsys):  # noqa: F811
+    def of(*leases):
+        base = {"version": 1, "topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}}
+        return sweep(
+            1, base=base | {"workload": {}}, axes=[axis("protocol.params.lease_s", *leases)], compare=None
+        )
+
+    def ends_s(*leases, new):
+        simulated.clear()
+        play(Folder(tmp_path), of(*leases))
+        assert len(set(simulated)) == new
+        # The stored document gives the same rows in a new folder.
+        rows, document = support.rows(Folder(tmp_path)), Folder(tmp_path).sweep().plain
+        assert rows == support.plain_loop(load_sweep(document))
+        return {row["end_s"] for row in rows}
+
+    early = ends_s(2, new=1)
+    late = ends_s(2, 30, 120, new=3)
+    assert "automatic times or area have changed" in capsys.readouterr().err
+    assert ends_s(2, 30, new=0) == ends_s(2, 30, new=0) == ends_s(2, 10, new=1) == late != early
+    assert Folder(tmp_path).sweep().plain["shared_with"] == {"protocol.params.lease_s": [2, 30, 120]}
+    assert ends_s(2, new=0) == early
+    with pytest.raises(ScenarioError, match=r"shared_with.*not such an axis"):
+        sweep(1, shared_with={"topology.n": [9]})
+
+
+def test_a_scenario_is_found_on_a_very_long_range_and_below_another_axis():
+    fine = sweep(1, axes=[{"path": "radio.loss", "from": 0.9, "to": 0, "step": -1e-7}])
+    assert [Reuse(sweep(1), fine).points(k) for k in (0, 1)] == [[7_000_000], [5_000_000]]
+    radios = axis("radio", {"delay_s": 0.01}, {"delay_s": 0.02})
+    before, now = (sweep(1, axes=[radios, axis("radio.loss", *x)]) for x in ([0.2], [0.1, 0.2]))
+    assert [Reuse(before, now).points(k) for k in (0, 1)] == [[1], [3]]
+
+
+def test_only_the_code_of_protocols_with_new_runs_is_loaded(simulated, tmp_path, monkeypatch):  # noqa: F811
+    def of(*names):
+        return sweep(1, axes=[axis("protocol.name", *names)], compare=None, method="auto")
+
+    needed = set()
+
+    def load_nothing(sweep, name, *_):
+        needed.add(name.split()[0])
+
+    monkeypatch.setattr("spark_batch.executor.play.load_by_run", load_nothing)
+    monkeypatch.setattr("spark_batch.executor.trial.load_by_run", load_nothing)
+    monkeypatch.setattr("spark_batch.executor.worker_state.load_by_run", load_nothing)
+    play(Folder(tmp_path), of("flooding"))
+    needed.clear()
+    play(Folder(tmp_path), of("flooding", "shen"))
+    assert needed == {"shen"}
