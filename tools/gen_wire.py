@@ -35,6 +35,7 @@ from engine.core.trace import REASONS
 from engine.documents import secret_fields
 from engine.networks.builtin import CatalogueEntry
 from engine.radios.registry import Models
+from engine.registry import BUILT_IN
 from engine.run.code import types as code_types
 from engine.run.measure import live_metric_types
 from engine.run.measure.causes.kinds import CAUSES
@@ -43,9 +44,11 @@ from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario import field_titles as field_titles_module
 from engine.scenario.proposal import proposed_workload
-from engine.sweeps import failure_losses, goal
+from engine.sweeps import chart_names, failure_losses, goal
 from engine.sweeps.decision import answer
 from engine.sweeps.earlier.removed_metrics import REMOVED
+from engine.sweeps.families import STACKED
+from engine.sweeps.names import MetricNames
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -77,6 +80,7 @@ def models() -> list[type]:
             code_types,
             live_metric_types,
             schemas,
+            chart_names,
             goal,
             answer,
             networks,
@@ -285,6 +289,22 @@ def secrets() -> dict[str, tuple[str, ...]]:
     }
 
 
+def measures_ts() -> str:
+    """Return the titles of the built-in protocols' metrics, as far as their declarations do not give them.
+
+    The web UI shows them without a server's sweep, as in a comparison or in a form that has no estimate yet.
+    """
+    measures = {
+        name: x.model_dump()
+        for name, x in chart_names.measures_of(MetricNames(dict(BUILT_IN))).items()
+        if ("." in name or len(x.model_dump()) > 1) and not name.startswith("sent.")
+    }
+    families = {name: family._asdict() for name, family in STACKED.items()}
+    out = HEAD.format(source="engine/sweeps") + "export const MEASURES = {\n"
+    out += "".join(f"  {json.dumps(k)}: {json.dumps(x, ensure_ascii=False)},\n" for k, x in measures.items())
+    return out + f"}};\n\nexport const STACKED = {json.dumps(families, ensure_ascii=False)} as const;\n"
+
+
 def generate() -> dict[Path, str]:
     """The text of each file."""
     metrics = {metric.name: metric.describe() for metric in METRICS}
@@ -297,6 +317,7 @@ def generate() -> dict[Path, str]:
     return {
         WIRE / "losses.gen.ts": declarations_ts("engine/sweeps/failure_losses.py", "LOSSES", losses),
         WIRE / "accounts.gen.ts": declarations_ts("engine/run/measure", "ACCOUNTS", accounts),
+        WIRE / "measures.gen.ts": measures_ts(),
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": commands_ts(),

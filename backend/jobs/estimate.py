@@ -7,7 +7,9 @@ from backend.catalogue.run_problems import details
 from backend.jobs.schemas import SweepEstimate
 from backend.system.platforms import cores
 from engine.sweeps import Sweep, checks
+from engine.sweeps.chart_names import measures_of
 from engine.sweeps.metrics import ROUTE_METRICS, metrics_of, replacement_notes
+from engine.sweeps.names import Names
 from engine.sweeps.rows import disk_bytes
 from engine.sweeps.run_time import Sample, mean_seconds, sample_runs
 
@@ -82,6 +84,7 @@ def _answer(
         workers=workers_of(master),
         metrics=list(sweep.metrics),
         measurable=list(ROUTE_METRICS) if sweep.method == "routes" else metrics_of(sweep.protocols),
+        measures=measures_of(Names(sweep), sweep.metrics),
         warnings=[*warnings, *replacement_notes(sweep)],
     )
 

@@ -25,6 +25,7 @@ from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
 from engine.sweeps import Folder, Plan, Sweep, extension
+from engine.sweeps.chart_names import SweepNames, chart_names
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import MAX_POINTS, chunk_name
 from engine.sweeps.metrics import CAVEATS
@@ -101,6 +102,11 @@ def count_merged(root: Path, submission: Submission, ids: Sequence[str]) -> int:
     return len(runs)
 
 
+def names(root: Path, id: str) -> SweepNames:
+    """Return the words for the sweep's axes and metrics."""
+    return chart_names(folders.sweep_of(root, id))
+
+
 # --- dots
 
 
@@ -135,9 +141,9 @@ def dots(root: Path, id: str, metric: str, limit: int, running: bool = False) ->
     check_measured(sweep, metric)
     from backend.jobs import parquet
 
-    answer, names = SweepDots(run=[], point=[], seed=[], value=[], of=0), ["run", "point", "seed", metric]
+    answer, columns = SweepDots(run=[], point=[], seed=[], value=[], of=0), ["run", "point", "seed", metric]
     notable_runs = _notable_runs(folder, metric, limit, running=running)
-    if (grown := rows_if_grown(folder, names)) is not None:
+    if (grown := rows_if_grown(folder, columns)) is not None:
         answer.of, wanted = grown.num_rows, set(notable_runs)
         notable = {index for index, run in enumerate(grown["run"].to_pylist()) if run in wanted}
         if indices := sorted(_spread_out({0: answer.of}, limit)[0] | notable):
@@ -158,7 +164,7 @@ def dots(root: Path, id: str, metric: str, limit: int, running: bool = False) ->
             chosen_rows[chunk_number].add(run - plan.chunk(chunk_number)[0])
     for chunk_number in sorted(chosen_rows):
         source = parquet.chunk(folder, plan, chunk_number)
-        _add_dots(answer, read_columns(source, names, sorted(chosen_rows[chunk_number])))
+        _add_dots(answer, read_columns(source, columns, sorted(chosen_rows[chunk_number])))
     return answer
 
 

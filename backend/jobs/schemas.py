@@ -9,6 +9,7 @@ from backend.catalogue.run_problems import WarningDetail
 from engine import ENGINE_VERSION
 from engine.documents.field_types import if_set
 from engine.run.measure.reach import Standing
+from engine.sweeps.chart_names import SweepMeasure
 
 SweepDocument = Annotated[
     dict[str, Any], Field(description="a sweep document; GET /api/schemas/sweep describes it")
@@ -75,6 +76,7 @@ class SweepEstimate(BaseModel):
     workers: int = Field(description="runs at a time")
     metrics: list[str] = Field(description="metrics that will be measured")
     measurable: list[str] = Field(description="all possible metrics")
+    measures: dict[str, SweepMeasure] = Field(default={}, description="the titles of these metrics, by name")
     warnings: list[str] = Field(description="what to know before starting")
     warning_details: list[WarningDetail] = Field(
         default=[], description="the `warnings` that concern the runs, with their kinds"

@@ -4,15 +4,14 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.columns import RATIOS, alternatives
 from engine.run.measure.columns import declaration as present_declaration
-from engine.run.measure.costs import LAYERS
 from engine.run.measure.metrics import METRICS, Metric
 from engine.run.measure.optimum import METRICS_OF_OPTIMA
 from engine.run.measure.percentiles import USUAL, check_percentile
 from engine.sweeps.earlier.formats import format_written_by
 from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_notes, with_successors
+from engine.sweeps.families import FAMILIES
 from engine.sweeps.goal import LONGEST_NAME
 from engine.sweeps.grid import Sweep
 
@@ -28,11 +27,6 @@ ROUTE_METRICS = (
     *sorted(METRICS_OF_OPTIMA, reverse=True),
 )
 """The metrics of the static kernels."""
-FAMILIES = {
-    "missed_by": ("missed", *(f"missed_by.{cause}" for cause in CAUSES), "expected"),
-    "bytes_for": ("bytes", *(f"bytes_for.{layer}" for layer in LAYERS)),
-}
-"""The families that a document can name as a whole, and the metrics that it then gets: a total and its parts."""
 
 
 def is_removed(name: str) -> bool:

@@ -1,6 +1,7 @@
-"""Names the axes, values and metrics of a sweep as the web UI's forms do, for answers and warnings."""
+"""Names the axes, values and metrics of a sweep for answers, warnings, plots and the web UI's charts."""
 
 import json
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -13,15 +14,16 @@ from engine.networks.builtin import title_of_network
 from engine.networks.topology import Topology
 from engine.radios.registry import Models
 from engine.registry import protocol
-from engine.run.measure.causes.kinds import CAUSES
-from engine.run.measure.costs import LAYERS
 from engine.scenario.field_titles import title_of, unit_of
 from engine.sweeps.axes import PARAMETERS_PREFIX, Axis
+from engine.sweeps.families import STACKED
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import declaration
 
 LONGEST = 300
 """A value whose name would be longer, such as a list of nodes, is numbered instead. Every cell repeats the name."""
+_MOST_ROUNDED = 1_000
+"""The values of a longer range keep all digits, because it would take long to check that they stay distinct."""
 _WHOLE_PARTS = {
     "protocol": "Protocol", "protocol.name": "Protocol", "topology": "Network", "topology.name": "Network",
     "radio": "Radio", "radio.kind": "Radio",
@@ -33,16 +35,63 @@ _KINDS = {
 }
 
 
-class Names:
+_TRAVELS = {
+    "overlay": "{} messages between peers",
+    "underlay": "hops of {} messages between routers",
+    "access": "hops of {} messages over access links",
+}
+
+
+class MetricNames:
+    """The titles of the metrics of some protocols."""
+
+    def __init__(self, specs: dict[str, ProtocolSpec]) -> None:
+        self.specs = specs
+
+    def metric(self, name: str) -> str:
+        """Return the title of a metric, as it stands in a sentence."""
+        metric, member = declaration(name), name.partition(".")[2]
+        if not metric.family:
+            return _percentile(member[1:], metric.title) if member else metric.title
+        for spec in self.specs.values():
+            for own_name, own in spec.own_metrics:
+                if own.column(own_name) == name and own.label:
+                    return own.label
+        return metric.title.replace("{}", self._member(metric.name, metric.family, member))
+
+    def _member(self, metric: str, family: str, member: str) -> str:
+        if metric in STACKED and member in STACKED[metric].parts:
+            return STACKED[metric].parts[member][0].lower()
+        if family == "layer":
+            layers = (x for spec in self.specs.values() for x in spec.layers if x.name == member)
+            return next((x.title for x in layers), member).lower()
+        if family == "cost":
+            message, _, part = member.rpartition(".")
+            return _TRAVELS[part].format(message)
+        if family in ("senders", "nodes"):
+            whom = "node" if member == "mean" else member.removesuffix("s")
+            return "the busiest node" if member == "most" else f"the average {whom}"
+        return member if family == "message" else re.sub(r"[-_.]", " ", member)
+
+
+def _percentile(percent: str, title: str) -> str:
+    if percent == "50":
+        return f"median {title}"
+    is_regular = "." in percent or percent[-2:-1] == "1"
+    ending = "th" if is_regular else {"1": "st", "2": "nd", "3": "rd"}.get(percent[-1], "th")
+    return f"{percent}{ending} percentile of the {title}"
+
+
+class Names(MetricNames):
     """The names in one sweep. A protocol whose plug-in is missing keeps the names that the document has."""
 
     def __init__(self, sweep: Sweep) -> None:
-        self.specs: dict[str, ProtocolSpec] = {}
+        super().__init__({})
+        self._sweep = sweep
         for name in sweep.protocol_names:
             with suppress(ScenarioError):
                 self.specs[name] = protocol(name)
         self.axes = [AxisNames(axis, self) for axis in sweep.axes]
-        self._sweep = sweep
 
     def point(self, point: int) -> str:
         """Name a point by its values, as in "PSVR, 2 subscribers"."""
@@ -59,6 +108,10 @@ class Names:
         if path.startswith(PARAMETERS_PREFIX):
             for param in (p for spec in self.specs.values() for p in spec.all_params() if p.name == name):
                 return param.title or name, param.unit  # the parameters of a class have no titles
+        if timed := re.fullmatch(r"events\.(\d+)\.(t|duration_s)", path):
+            with suppress(LookupError):  # another axis may add the event
+                command = self._sweep.base["events"][int(timed[1])]["do"]
+                return f"{command} {title_of(name)}".capitalize(), unit_of(name)
         return _WHOLE_PARTS.get(path) or title_of(name), unit_of(name)
 
     def setting(self, path: str, value: object) -> str:
@@ -70,6 +123,8 @@ class Names:
         """Name the value of a field, without its unit. An object is named by its name or its kind."""
         if isinstance(value, Mapping) and (key := next((x for x in ("name", "kind") if x in value), None)):
             return self.value(f"{path}.{key}", value[key])
+        if isinstance(value, Mapping) and is_number(value.get("share")):
+            return f"{100 * value['share']:.10g} %"
         if is_number(value):
             return f"{100 * value:.10g} %" if path.endswith(".loss") else f"{value:,.12g}"
         if not isinstance(value, str):
@@ -80,26 +135,6 @@ class Names:
         if path == "topology.name":
             return title_of_network(value)
         return _KINDS.get(value, value) if path in ("topology.kind", "radio.kind") else value
-
-    def metric(self, name: str) -> str:
-        """Return the title of a metric, as it stands in a sentence."""
-        metric, member = declaration(name), name.partition(".")[2]
-        if not metric.family:
-            return f"{metric.title} (percentile {member[1:]})" if member else metric.title
-        for spec in self.specs.values():
-            for own_name, own in spec.own_metrics:
-                if own.column(own_name) == name and own.label:
-                    return own.label
-            if metric.family == "layer":
-                member = next((x.title.lower() for x in spec.layers if x.name == member), member)
-        if metric.family == "cause":
-            member = CAUSES[member].title.lower()
-        if metric.family == "traffic":
-            member = LAYERS.get(member, member).lower()
-        if metric.family in ("senders", "nodes"):
-            whom = "node" if member == "mean" else member.removesuffix("s")
-            member = "the busiest node" if member == "most" else f"the average {whom}"
-        return metric.title.replace("{}", member.replace("_", " ").replace(".", " "))
 
 
 class AxisNames:
@@ -117,7 +152,25 @@ class AxisNames:
 
     def name(self, j: int) -> str:
         """Name a value, without the title and the unit."""
-        return self._names.value(self.path, self._column.at(j)) if self.is_ordered else self._listed[j]
+        if not self.is_ordered:
+            return self._listed[j]
+        value = self._column.at(j)
+        return self._names.value(self.path, float(f"{value:.4g}") if self._is_rounded else value)
+
+    @cached_property
+    def _is_rounded(self) -> bool:
+        """Whether the axis is a range of fractions whose values stay distinct with four digits."""
+        if self._column.steps.values or self._column.type != "double" or self.size > _MOST_ROUNDED:
+            return False
+        return len({f"{self._column.at(j):.4g}" for j in range(self.size)}) == self.size
+
+    @property
+    def noun(self) -> str:
+        """The axis in a sentence, as in "loss", "the number of nodes" or "the protocol"."""
+        title = in_sentence(self.title).replace("_", " ")
+        if self.is_ordered and self._counts:
+            return f"the {'rate' if self.unit else 'number'} of {title}"
+        return title if self.is_ordered else f"the {title}"
 
     def label(self, j: int) -> str:
         """Name a value so that it can stand alone, as in "PSVR", "2 subscribers" or "mean degree 12"."""
@@ -139,7 +192,10 @@ class AxisNames:
     def _counts(self) -> bool:
         """Whether the title is a plural that can follow a number."""
         is_plural = self.title.endswith("s") and not self.title.endswith("ss")
-        return is_plural and self.unit in ("", "/s") and not self.path.startswith(PARAMETERS_PREFIX)
+        if self.path.startswith(PARAMETERS_PREFIX):
+            params = (p for spec in self._names.specs.values() for p in spec.all_params())
+            return any(p.holds == "nodes" and self.path == PARAMETERS_PREFIX + p.name for p in params)
+        return is_plural and self.unit in ("", "/s")
 
     @cached_property
     def _listed(self) -> Sequence[str]:

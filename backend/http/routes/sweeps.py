@@ -49,6 +49,7 @@ from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close, Ping, Pong
 from backend.system.work import OverLimit, as_json
 from engine.sweeps import Folder
+from engine.sweeps.chart_names import SweepNames
 from engine.sweeps.decision.answer import Decision
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
@@ -230,6 +231,12 @@ def _answers(model: Any) -> dict[str, Any]:
 async def document(server: Server, id: Id, caller: Sender) -> Response:
     """The sweep document in its canonical form, with the caller's goal, or else the goal that it was first started with."""
     return _json(await server.jobs.read(id, folders.read_document, server.jobs.find(id).goal_of(caller)))
+
+
+@router.get("/{id}/names", Where.SERVER, Cost.FREE, **_answers(SweepNames))
+async def names(server: Server, id: Id) -> Response:
+    """The titles of the sweep's axes, of their values and of its metrics."""
+    return _json(await server.jobs.read(id, partial(as_json, results.names)))
 
 
 @router.get("/{id}/summary", Where.SERVER, Cost.FREE, **_answers(SweepSummary))

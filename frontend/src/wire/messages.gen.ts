@@ -3251,6 +3251,29 @@ export interface SweepDifference {
   ci95_high: number | null;
 }
 
+/** An axis of a sweep as a dimension of a chart. It lists as many values as a summary can have points. */
+export interface SweepDimension {
+  /** the path of the first field */
+  key: string;
+  title: string;
+  /** the axis in a sentence, such as "loss" or "the number of nodes" */
+  noun: string;
+  /** the titles of the fields that change with it */
+  along: string[];
+  unit: string;
+  numeric: boolean;
+  /** words numbers of a numeric axis, such as "{} nodes" or "a lease of {} s" */
+  amount: string;
+  /** as in the points of the summary */
+  values: (string | number | boolean)[];
+  /** of the values, without the title and the unit */
+  names: string[];
+  /** names that can stand alone, such as "PSVR" or "mean degree 12" */
+  labels: string[];
+  /** the protocol at each value, if the axis changes the protocol */
+  protocols?: string[] | null;
+}
+
 /** Single runs, as columns: an even selection, with the median and the worst run of each point. */
 export interface SweepDots {
   run: number[];
@@ -3280,6 +3303,8 @@ export interface SweepEstimate {
   metrics: string[];
   /** all possible metrics */
   measurable: string[];
+  /** the titles of these metrics, by name */
+  measures: Record<string, SweepMeasure>;
   /** what to know before starting */
   warnings: string[];
   /** the `warnings` that concern the runs, with their kinds */
@@ -3371,6 +3396,25 @@ export interface SweepLosses {
   maps: SweepLossMap[];
   /** runs finished so far */
   of: number;
+}
+
+/** What the declaration of a metric's family does not say about one column. */
+export interface SweepMeasure {
+  /** as it stands in a sentence */
+  title: string;
+  /** that of a protocol's own metric */
+  unit?: string | null;
+  /** false: unlike its family, it does not depend on who is reached */
+  of_delivered?: boolean | null;
+  /** it belongs to the network, so nobody wins it */
+  is_optimum?: boolean | null;
+}
+
+/** The words for the results of a sweep. */
+export interface SweepNames {
+  axes: SweepDimension[];
+  /** by name, all metrics that its protocols have */
+  measures: Record<string, SweepMeasure>;
 }
 
 /** The network at the start of a run. */

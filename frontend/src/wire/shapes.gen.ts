@@ -516,9 +516,11 @@ export const SHAPES = {
 
   SweepDifference: {"point_a": "number", "point_b": "number", "metric": "string", "n": "number", "mean": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}},
 
+  SweepDimension: {"key": "string", "title": "string", "noun": "string", "along": {"list": "string"}, "unit": "string", "numeric": "boolean", "amount": "string", "values": {"list": {"any": ["string", "number", "number", "boolean"]}}, "names": {"list": "string"}, "labels": {"list": "string"}, "protocols": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}},
+
   SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number", "points": {"any": ["undefined", {"any": [{"list": "SweepPoint"}, "null"]}]}},
 
-  SweepEstimate: {"runs": "number", "kept_runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
+  SweepEstimate: {"runs": "number", "kept_runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "measures": {"map": "SweepMeasure"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   SweepFailure: {"run": "number", "point": "number", "seed": "number", "error": "string"},
 
@@ -535,6 +537,10 @@ export const SHAPES = {
   SweepLossMap: {"point": "number", "is_lossy": "boolean", "baseline": {"any": ["number", "null"]}, "nodes": {"list": "SweepLoss"}},
 
   SweepLosses: {"maps": {"list": "SweepLossMap"}, "of": "number"},
+
+  SweepMeasure: {"title": "string", "unit": {"any": ["undefined", {"any": ["string", "null"]}]}, "of_delivered": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_optimum": {"any": ["undefined", {"any": ["boolean", "null"]}]}},
+
+  SweepNames: {"axes": {"list": "SweepDimension"}, "measures": {"map": "SweepMeasure"}},
 
   SweepNetwork: {"facts": "NetworkFacts", "depth": {"any": ["number", "null"]}, "picture": {"any": ["SweepPicture", "null"]}},
 

@@ -197,6 +197,7 @@ def inputs(lesson: str, exercise: str) -> dict[str, list[Sent]]:
             "",
             "/document",
             "/summary",
+            "/names",
             "/failures?limit=1000",
             "/rows.csv",
             "/rows.parquet",

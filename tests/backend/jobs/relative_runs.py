@@ -19,4 +19,5 @@ if __name__ == "__main__":
             "value": list(shares.values()),
             "of": len(query["values"]),
         }
-        print(json.dumps({"points": points, "dots": dots}), flush=True)
+        sys.stdout.write(json.dumps({"points": points, "dots": dots}) + "\n")
+        sys.stdout.flush()

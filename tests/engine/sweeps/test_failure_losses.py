@@ -1,7 +1,6 @@
 """Tests the losses of the failure map with small constructed sweeps."""
 
 import pytest
-from pytest import approx
 
 from engine import ENGINE_VERSION
 from engine.sweeps import load_sweep
@@ -43,7 +42,7 @@ ALL = delivering(100, 100)
 def test_the_counts_of_the_baseline_are_subtracted_seed_by_seed():
     node = first(delivering(50, 100), [(60, 0, 20), (60, 36, 20)])
     assert picked(node, "state", "gap", "cut_off", "seeds", "run") == ("painted", None, 0.25, 2, 3)
-    assert picked(node, "lost", "total") == approx((((60 - 50) / 80 + 24 / 80) / 2, 0.4625))
+    assert picked(node, "lost", "total") == pytest.approx((((60 - 50) / 80 + 24 / 80) / 2, 0.4625))
 
 
 def test_a_failed_subscriber_is_not_blamed_for_the_pairs_that_the_baseline_lacks_too():
@@ -54,11 +53,11 @@ def test_a_failed_subscriber_is_not_blamed_for_the_pairs_that_the_baseline_lacks
 def test_a_well_placed_publisher_is_not_blamed_for_the_loss_of_the_other_publishers():
     # The near publisher loses 10 of its 30 deliveries, and the far publisher 20 of 30. So the share rises by 17 points.
     node = first([(60, 30, 0)] * 10, [(30, 10, 0)] * 10, 0.2)
-    assert picked(node, "state", "total", "measured") == ("harmless", 0, approx((20 - 30) / 30))
+    assert picked(node, "state", "total", "measured") == ("harmless", 0, pytest.approx((20 - 30) / 30))
 
 
 def test_a_lossless_radio_paints_any_loss_but_no_gain():
-    assert first(ALL, delivering(99, 100))["lost"] == approx(0.005)
+    assert first(ALL, delivering(99, 100))["lost"] == pytest.approx(0.005)
     assert picked(first(delivering(90, 90), ALL), "state", "total") == ("harmless", 0)
 
 
@@ -95,9 +94,9 @@ def test_the_interval_is_corrected_for_the_number_of_nodes():
         "painted",
         "harmless",
         0,
-        approx(0.1),
+        pytest.approx(0.1),
     )
-    assert (five["margin"], ten["margin"]) == approx((0.03 * 3.25, 0.03 * 3.69), abs=5e-5)
+    assert (five["margin"], ten["margin"]) == pytest.approx((0.03 * 3.25, 0.03 * 3.69), abs=5e-5)
 
 
 def test_further_loss_needs_5_points_if_frames_can_be_lost():
