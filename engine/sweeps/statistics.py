@@ -59,7 +59,7 @@ def distribution(runs: Sequence[int], column: Sequence[float | None]) -> dict[st
         below, above = values[(n - 1) // 2], values[n // 2]
         median = below + (above - below) / 2
         # Only rounding makes one of the two middle values closer to the median. Otherwise the lowest run wins.
-        distances = [abs(x - median) if isfinite(median) else 0 for x in (below, above)]
+        distances = [abs(x - median) for x in (below, above)]
         median_run = runs[min(zip(distances, map(column.index, (below, above)), strict=True))[1]]
     quantiles = [percentile(values, k) for k in range(101)] if n >= MIN_FOR_QUANTILES else None
     return spread(values) | {"q": quantiles, "median_run": median_run}
