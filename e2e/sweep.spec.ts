@@ -208,6 +208,7 @@ test.describe('a sweep', () => {
       await expect(finding).toHaveText(/^Fewest bytes sent: Flooding wins with/, { timeout: 200_000 })
       await expect(sentence).toContainText(/for\s*fewest bytes sent\s*with\s*95\s% delivered/)
       await expect(cells).toHaveCount(4)
+      await expect(page.getByText('The verdict is provisional: 3 seeds')).toBeVisible()
       await expect(explanation.getByTestId('cell-bars')).toHaveAccessibleName(
         /Flooding.* delivered 100 %, met/,
       )
@@ -272,12 +273,22 @@ test.describe('a sweep', () => {
       await page.goBack()
       await expect(sentence).toContainText('90 % delivered')
       expect((await (await page.request.get(`/api/sweeps/${id}/document`)).json()).goal).toEqual(goal)
+      await button('Export').click()
+      const [saved] = await Promise.all([
+        page.waitForEvent('download'),
+        button('Sweep document, JSON').click(),
+      ])
+      expect(JSON.parse(readFileSync(await saved.path(), 'utf8')).goal.bounds[0].at_least).toBe(0.9)
     })
 
     await test.step('the slowest timer wins, so its axis grows', async () => {
       await button('Also try 2 s (24 more runs)').click()
       await expect(page.getByTestId('sweep-done')).toHaveText('72 of 72 runs', { timeout: 200_000 })
       await expect(sentence).toContainText(/3 values of .*90\s% delivered/s)
+      const grown = await page.request.get(
+        `/api${new URL(page.url()).pathname.replace('sweep', 'sweeps')}/document`,
+      )
+      expect((await grown.json()).goal.bounds[0].at_least).toBe(0.9)
     })
 
     await test.step('fewer choices give a row of maps, also on a phone, and the charts stay', async () => {

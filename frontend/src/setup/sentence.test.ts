@@ -47,7 +47,8 @@ describe('the sentence in the header', () => {
     ['Leipzig', { kind: 'builtin', name: 'leipzig' }, 'Leipzig mesh'],
     ['a grid', { kind: 'grid' }, 'Leases repair tables'],
     ['campus', { kind: 'explicit' }, 'campus'],
-    ['7 nodes', { kind: 'explicit' }, 'Everybody passes it on'],
+    ['“My network”', { kind: 'explicit' }, 'My network'],
+    ['7 nodes', { kind: 'explicit' }, 'Lesson: everybody repeats'],
     ['7 nodes', { kind: 'explicit' }, ''],
   ])('calls a network "%s"', (phrase, topology, name) => {
     expect(networkPhrase({ ...FIG5, topology, name }, 7)).toBe(phrase)

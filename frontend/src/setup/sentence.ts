@@ -31,12 +31,14 @@ const GENERATED = new Map([
   ['zones', 'a grid of zones'],
 ])
 
-/** A name such as that of a file. Longer names are titles of runs, which do not continue the sentence. */
+/** A name such as that of a file continues the sentence. A title needs quotation marks, and must leave room for the rest. */
 const ONE_WORD = /^\S{1,24}$/
+const SHORT_TITLE = /^[^:]{1,30}$/
 
 export function networkPhrase({ topology, name = '' }: Scenario, nodes: number): string {
   if (topology.kind === 'builtin') return BUILT_IN.get(topology.name ?? '') ?? capitalise(topology.name ?? '')
-  return GENERATED.get(topology.kind) ?? (ONE_WORD.test(name) ? name : plural(nodes, 'node'))
+  const titled = SHORT_TITLE.test(name) ? `“${name}”` : plural(nodes, 'node')
+  return GENERATED.get(topology.kind) ?? (ONE_WORD.test(name) ? name : titled)
 }
 
 export function radioPhrase(radio: Radio): string {

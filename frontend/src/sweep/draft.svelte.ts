@@ -40,6 +40,7 @@ import {
 } from './measures'
 import { candidates, editable, inProportion, proposal, withFirst } from './proposals'
 import { totalOf } from './stacks/families'
+import { RATE, withTimes } from './times'
 import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic } from './traffic'
 
@@ -169,12 +170,17 @@ export class Draft {
   private readonly isRetitled = $derived((this.title.question ?? this.question) !== this.question)
   /** The stored sweep that is being revised, and what the form made of it before any change. */
   private revised = $state.raw<{ stored: SweepDocument; copy: SweepDocument } | null>(null)
+  /** The rate that all runs get, because the `settings` would give them different automatic rates. */
+  private neededRate = $state.raw<{ settings: string; rate: number } | null>(null)
+  private readonly sharedRate = $derived.by((): number | null =>
+    this.neededRate?.settings === canonicalJson([this.base, this.axes]) ? this.neededRate.rate : null,
+  )
   private readonly ofForm = $derived<SweepDocument | null>(
     this.base && {
       ...this.rest,
       version: 1,
       name: this.name.trim() || this.defaultTitle,
-      base: this.base,
+      base: this.sharedRate ? withTimes(this.base, { [RATE]: this.sharedRate }) : this.base,
       axes: this.axes,
       repetitions: checkNumber(SEEDS, this.repetitions) ? 0 : Number(this.repetitions),
       first_seed: this.firstSeed ?? 0,
@@ -475,7 +481,9 @@ export class Draft {
         this.measurable = estimate.measurable
         if (!this.metrics.length) this.serverDefaults = estimate.metrics
       } catch (error) {
-        if (!signal.aborted) this.problem = asProblem(error)
+        const problem = asProblem(error)
+        const isSolved = problem.path === `base.${RATE}` && (await this.shareRate(document, signal))
+        if (!signal.aborted && !isSolved) this.problem = problem
       }
     }, SETTLED_MS)
     return () => {
@@ -484,26 +492,36 @@ export class Draft {
     }
   }
 
+  /** Gives all runs the automatic rate that suits them all, unless a rate is written. Returns whether it did. */
+  private async shareRate(document: SweepDocument, signal: AbortSignal): Promise<boolean> {
+    const answer = await sweepsApi.automatic(document, signal).catch(() => null)
+    const [rate] = answer?.values[RATE] ?? []
+    if (signal.aborted || typeof rate !== 'number') return false
+    this.neededRate = { settings: canonicalJson([this.base, this.axes]), rate }
+    return true
+  }
+
   /** Requests the automatic values and the ignored settings after a short delay; returns a function that cancels the request. */
   requestAutomatic(): () => void {
+    const shared = this.sharedRate && { [RATE]: [this.sharedRate] }
     return debounce(async (signal) => {
       if (!this.document) return
       // The estimate says what is wrong.
       const answer = await sweepsApi.automatic({ ...this.document, repetitions: 1 }, signal).catch(() => null)
       if (signal.aborted) return
-      this.automatic = answer?.values ?? {}
+      this.automatic = { ...answer?.values, ...shared }
       this.ignored = answer?.ignored ?? this.ignored
     }, SETTLED_MS)
   }
 
-  /** Starts the sweep, by default with the seeds of the form. */
-  async start(seeds?: number): Promise<Job | null> {
+  /** Starts the sweep, by default with the seeds and the goal of the form. */
+  async start(changes: Partial<SweepDocument> = {}): Promise<Job | null> {
     const { document } = this
     if (!document || !this.ready) return null
     this.starting = true
     this.problem = null
     try {
-      return await sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions })
+      return await sweepsApi.start({ ...document, ...changes })
     } catch (error) {
       this.problem = asProblem(error)
       return null

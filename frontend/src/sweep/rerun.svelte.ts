@@ -49,7 +49,8 @@ export class Rerun {
   /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. A goal may need more. */
   get moreSeeds(): number {
     const seeds = this.result.draft.document?.repetitions || 1
-    const needed = this.ownGoal ? seedsForGoal(this.ownGoal) : 0
+    const goal = this.ownGoal ?? this.result.draft.goal
+    const needed = goal ? seedsForGoal(goal) : 0
     return Math.max(needed, seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds)))
   }
 
@@ -87,7 +88,7 @@ export class Rerun {
   }
 
   /**
-   * Starts the question as the sentence words it, by default with its seeds, and opens it with the same chart if it has
+   * Starts the question as the sentence words it, with the visitor's goal and by default with its seeds, and opens it with the same chart if it has
    * the same axes. `axes` replace the stored axes. If only seeds or values are added, the server reuses the finished runs.
    */
   async start(seeds?: number, axes?: Axis[]): Promise<void> {
@@ -108,13 +109,10 @@ export class Rerun {
     else if (wanted && ['map', 'winners', 'stacks'].includes(view?.chart ?? '')) chart.set('chart', 'lines')
     this.starting = true
     await result.attempt(async () => {
+      const changes = { ...(seeds && { repetitions: seeds }), ...(ownGoal && { goal: ownGoal }) }
       const job = await (draft.isRevised
-        ? draft.start(seeds)
-        : sweepsApi.start({
-            ...document,
-            axes: axes ?? document.axes,
-            repetitions: seeds ?? document.repetitions,
-          }))
+        ? draft.start(changes)
+        : sweepsApi.start({ ...document, ...changes, axes: axes ?? document.axes }))
       // The visitor may have started and cancelled the same sweep before.
       if (job?.state === 'cancelled' && job.yours) await sweepsApi.resume(job.id)
       if (job && !result.closed) sweepPage.open(job.id, chart.toString())

@@ -23,7 +23,7 @@ import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
-import { cellAt } from './goal/cells'
+import { cellAt, withStarsOf } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
 import { metricOf } from './goal/goal'
 import { shownGoal } from './goal/shownGoal'
@@ -40,7 +40,7 @@ import {
 import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
-import type { View } from './results'
+import type { Cell, View } from './results'
 import { backOffMs } from '../wire/reconnecting'
 import { hasEnded, ProgressSocket } from './progressSocket'
 import { parseView, formatView } from './chartUrl'
@@ -153,11 +153,11 @@ export class Result {
   readonly measure = $derived((this.relative ?? this.recorded).measure)
   readonly shownSummary = $derived((this.relative ?? this.recorded).summary)
   readonly dots = $derived((this.relative ?? this.recorded).dots)
-  readonly cells = $derived(
-    this.shownSummary && this.view
-      ? cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
-      : [],
-  )
+  readonly cells = $derived.by((): Cell[] => {
+    if (!this.shownSummary || !this.view) return []
+    const cells = cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
+    return withStarsOf(this.goal && this.decisions.shown, cells)
+  })
   /** The recorded families of metrics, beginning with the family of the chart's metric. */
   readonly families = $derived(familiesAmong(this.metrics, this.view?.metric))
   /** Empty unless the chart shows stacks. */

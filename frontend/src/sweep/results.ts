@@ -38,7 +38,7 @@ export function chartsOf(
   metrics: readonly string[],
 ): typeof CHARTS {
   const isPossible: Partial<Record<ChartKind, boolean>> = {
-    winners: dims.some(({ values }) => values.length > 1),
+    winners: !hasFailureMap && dims.some(({ values }) => values.length > 1),
     map: hasFailureMap,
     stacks: familiesAmong(metrics).length > 0,
   }

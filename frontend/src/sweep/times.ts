@@ -5,6 +5,8 @@ import { isObject } from './document'
 
 export const SECONDS = { unit: 's', lo: 0, hi: 1_000_000 }
 
+export const RATE = 'workload.rate_per_s'
+
 export const TIMES = [
   {
     path: 'duration_s',
@@ -36,7 +38,7 @@ export const TIMES = [
     help: 'Clear this field for traffic until the end.',
   },
   {
-    path: 'workload.rate_per_s',
+    path: RATE,
     name: 'rate',
     label: 'Rate',
     unit: '/s',

@@ -13,7 +13,8 @@
     const text = capitalise(problem?.message ?? '')
     // A sentence has a number with its unit without the quotation marks of JSON.
     const said = value?.replace(/^"(-?\d.*)"$/, '$1')
-    const isNamed = value && value !== 'null' && value.length <= 40 && !text.includes(said)
+    const isNamed =
+      value && !['null', '"nothing"'].includes(value) && value.length <= 40 && !text.includes(said)
     const short = isNamed ? `${text}: ${value}` : text
     return /[.!?]$/.test(short) ? short : `${short}.`
   })

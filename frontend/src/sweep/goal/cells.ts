@@ -3,6 +3,7 @@ import { protocolColors } from '../../canvas/protocolColors'
 import type { ThemeName } from '../../util/embedding'
 import { count } from '../../util/format'
 import type { Decision, DecisionAxis, DecisionCell } from '../../wire/messages.gen'
+import type { Cell } from '../results'
 
 /** A line of a cell. `name` is the name of the choice whose colour it has. */
 export interface Line {
@@ -23,8 +24,21 @@ export function colorsByName({ choices }: Decision, theme: ThemeName): Map<strin
 export const cellAt = ({ axes, cells }: Decision, fixed: Record<string, number>): DecisionCell | undefined =>
   cells.find(({ at }) => axes.every(({ path }, k) => at[k] === (fixed[path] ?? 0))) ?? cells[0]
 
-/** Formats the winner's difference from the runner-up. It avoids "−100 %" while something is left. */
-function marginText(margin: number): string {
+/** Returns the cells of a chart with the stars of the verdict, which follows the goal, for the axes to choose among. */
+export function withStarsOf(decision: Decision | null, cells: Cell[]): Cell[] {
+  if (!decision) return cells
+  const results = decision.cells.flatMap((cell) => cell.results)
+  const starred = new Set(results.filter(({ is_starred }) => is_starred).map(({ point }) => point))
+  return cells.map((cell) => {
+    const isJudged = decision.goal.choose.some((path) => cell.standings?.[path]?.is_starred)
+    const biased = starred.has(cell.point) || (isJudged ? Boolean(cell.spread.unhealed) : cell.biased)
+    return { ...cell, biased }
+  })
+}
+
+/** Formats the winner's difference from the runner-up. It avoids "+0 %", and "−100 %" while something is left. */
+function marginText(margin: number | null): string {
+  if (margin === null || Math.abs(margin) < 0.005) return 'ahead'
   const percent = Math.abs(100 * margin)
   const size = margin > -1 && margin <= -0.995 ? '>99' : count(percent)
   return `${margin < 0 ? '−' : '+'}${size} %`
@@ -37,7 +51,7 @@ export function linesOf(cell: DecisionCell, { choices }: Decision, most: number)
   if (cell.verdict === 'nobody') return [{ text: 'Nobody' }]
   if (first === undefined) return [{ text: '?' }]
   if (cell.verdict === 'winner') {
-    const lead = cell.runner_up === null ? 'alone' : cell.margin === null ? 'ahead' : marginText(cell.margin)
+    const lead = cell.runner_up === null ? 'alone' : marginText(cell.margin)
     return [{ text: first, name: first }, { text: lead }]
   }
   const marked = (text: string, k: number): string =>
@@ -60,10 +74,11 @@ export const VERDICTS: Record<DecisionCell['verdict'], string> = {
 /** Says how to read the cells. It explains only what the map shows. */
 export function legendOf({ cells }: Decision, metric: string): string {
   const has = (test: (cell: DecisionCell) => boolean, text: string) => cells.some(test) && text
+  const ties = new Set(cells.filter(({ verdict }) => verdict === 'tie').map(({ tolerance }) => tolerance))
   return [
     has(({ margin }) => margin !== null, `${metric} against the runner-up.`),
     has((cell) => cell.verdict === 'winner' && cell.runner_up === null, 'Alone: no rival qualifies.'),
-    has(({ verdict }) => verdict === 'tie', '=: within 5 %.'),
+    ties.size && `=: ${[...ties].join(', or ')}.`,
     has(({ verdict }) => verdict === 'open', 'Hatched: not yet clear.'),
   ]
     .filter(Boolean)

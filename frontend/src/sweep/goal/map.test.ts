@@ -7,8 +7,8 @@ import { formatView, parseView } from '../chartUrl'
 import { dimensionsOf } from '../dimensions'
 import { asSweep, type Axis } from '../document'
 import { measureOf } from '../measures'
-import { defaultView, type View } from '../results'
-import { cellAt, linesOf } from './cells'
+import { chartsOf, defaultView, type Cell, type View } from '../results'
+import { cellAt, linesOf, withStarsOf } from './cells'
 import { extended } from './extension'
 import { layoutOf } from './layout'
 import { rivalsOf, sideBySide } from './rivals'
@@ -39,6 +39,7 @@ it.each<[Partial<DecisionCell>, string[]]>([
   [{ verdict: 'winner', contenders: [1], runner_up: 0, margin: -0.204 }, ['Shen', '−20 %']],
   [{ verdict: 'winner', contenders: [1], runner_up: 0, margin: -0.999 }, ['Shen', '−>99 %']],
   [{ verdict: 'winner', contenders: [1], runner_up: 0, margin: null }, ['Shen', 'ahead']],
+  [{ verdict: 'winner', contenders: [1], runner_up: 0, margin: 0.001 }, ['Shen', 'ahead']],
   [{ verdict: 'winner', contenders: [3], runner_up: null, margin: null }, ['Flooding', 'alone']],
   [{ verdict: 'tie', contenders: [0, 1] }, ['PSVR', '= Shen']],
   [{ verdict: 'open', contenders: [3, 1, 0, 2] }, ['Flooding?', 'Shen?', '2 more?']],
@@ -47,6 +48,20 @@ it.each<[Partial<DecisionCell>, string[]]>([
 ])('the cell %j reads %j without its colours', (cell, lines) =>
   expect(linesOf(cell as DecisionCell, decisionOf(), 3).map(({ text }) => text)).toEqual(lines),
 )
+
+it('a chart has the stars of the verdict, unless they concern another axis', () => {
+  const cell = (point: number, axis: string, biased = true) =>
+    ({ point, biased, spread: {}, standings: { [axis]: { is_starred: biased } } }) as unknown as Cell
+  const cells = [cell(0, 'protocol'), cell(1, 'radio'), cell(2, 'protocol', false)]
+  const results = range(3).map((point) => ({ point, is_starred: point === 2 }))
+  const decision = { goal: GOAL, cells: [{ results }] } as Decision
+  expect(withStarsOf(decision, cells).map(({ biased }) => biased)).toEqual([false, true, true])
+})
+
+it('a sweep in which each node fails in turn has no winner map', () => {
+  const dims = [{ values: [0, 1] }] as unknown as Parameters<typeof chartsOf>[0]
+  expect([false, true].map((fails) => chartsOf(dims, fails, [])[0]?.[0])).toEqual(['winners', 'map'])
+})
 
 describe('the layout', () => {
   const SCREEN = { width: 800, height: 400 }

@@ -2,6 +2,7 @@
 import type { SweepGoal } from '../../wire/messages.gen'
 import type { Dimension } from '../dimensions'
 import { pathOf, pathsOf, type SweepDocument } from '../document'
+import { failureAxisOf } from '../failures/axis'
 import { isOptimum, type Measure } from '../measures'
 import type { View } from '../results'
 import { metricOf, withMetric } from './goal'
@@ -11,7 +12,8 @@ import { metricOf, withMetric } from './goal'
  * `needsOne`, chooses among them.
  */
 function comparedAxis(document: SweepDocument, dims: readonly Dimension[], needsOne: boolean) {
-  const varied = dims.filter(({ values }) => values.length > 1)
+  // Nobody chooses which node fails.
+  const varied = dims.filter(({ key, values }) => values.length > 1 && key !== failureAxisOf(document)?.path)
   // `compare` may name any field of a zipped axis.
   const named = document.axes.find((axis) => pathsOf([axis]).includes(document.compare ?? ''))
   return (

@@ -19,9 +19,7 @@
   })
   const kinds = $derived(
     chartsOf(result.dims, maps.axis !== null, result.metrics).filter(([kind]) =>
-      maps.isShown
-        ? ['winners', 'map', 'stacks', 'table'].includes(kind)
-        : kind !== 'heat' || result.dims.length > 1,
+      maps.isShown ? ['map', 'stacks', 'table'].includes(kind) : kind !== 'heat' || result.dims.length > 1,
     ),
   )
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')

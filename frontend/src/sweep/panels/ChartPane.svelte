@@ -83,6 +83,7 @@
       result.addressNote,
       goal?.bounds.length &&
         `The headline is about the goal, with ${andList(goal.bounds.map((bound) => boundText(bound, result.measureOf(bound.metric))))}.`,
+      goal && (view?.goal ?? result.document?.goal) && decisions.shown?.provisional,
       caveats,
       decisions.problem && `There is no verdict: ${decisions.problem.message}.`,
       relative && (unpairable ? details : formula(relative)),

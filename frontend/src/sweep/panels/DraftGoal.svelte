@@ -23,7 +23,7 @@
   }
 </script>
 
-{#if goal || choosable(axes).length}
+{#if goal || (choosable(axes).length && !draft.failureAxis)}
   <div class="goal" bind:this={root}>
     {#if goal}
       <GoalSentence

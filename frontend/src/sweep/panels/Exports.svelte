@@ -30,6 +30,12 @@
     open = false
   }
 
+  /** A browser does not say why a download fails, so the page asks whether the sweep still exists. */
+  function check(): void {
+    open = false
+    void result.attempt(async () => void (await sweepsApi.job(result.id)))
+  }
+
   /** Downloads the chart as SVG or PNG. */
   async function picture(kind: 'svg' | 'png'): Promise<void> {
     if (!shown) return
@@ -39,9 +45,10 @@
     })
   }
 
-  /** Downloads the sweep document as JSON. */
+  /** Downloads the sweep document as JSON, with the goal that the page shows. */
   function plan(): void {
-    const text = `${JSON.stringify(result.document, null, 2)}\n`
+    const goal = result.view?.goal ?? result.document?.goal
+    const text = `${JSON.stringify({ ...result.document, goal }, null, 2)}\n`
     save(new Blob([text], { type: 'application/json' }), 'sweep.json')
   }
 </script>
@@ -55,7 +62,7 @@
         aria-disabled={!some}
         href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
         download="{name}{isPartial ? '-partial' : ''}-{file}"
-        onclick={() => (open = false)}
+        onclick={check}
       >
         {title}
       </a>
