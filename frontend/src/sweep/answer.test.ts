@@ -4,6 +4,7 @@ import type { Decision } from '../wire/messages.gen'
 import { answer } from './answer'
 import { blocksOf } from './columns'
 import type { Dimension } from './dimensions'
+import { worded } from './dimensionsFixture'
 import { coverage, findingOf, provisional, verdictOf } from './finding'
 import type { Progress, Shown } from './finding'
 import { measureOf } from './measures'
@@ -11,15 +12,16 @@ import type { Cell } from './results'
 
 const FINAL: Progress = { state: 'final', runs: 48, done: 48, failed: 0, truncated: false }
 
-const axis = (key: string, title: string, values: (string | number)[]): Dimension => ({
-  key,
-  title,
-  along: [],
-  unit: '',
-  numeric: typeof values[0] === 'number',
-  values,
-  names: values.map(String),
-})
+const axis = (key: string, title: string, values: (string | number)[]): Dimension =>
+  worded({
+    key,
+    title,
+    along: [],
+    unit: '',
+    numeric: typeof values[0] === 'number',
+    values,
+    names: values.map(String),
+  })
 
 /** Mean and half the interval, by protocol and loss. */
 type Table = [number, number][][]
@@ -80,8 +82,7 @@ it('the headline of a sweep with two axes describes the effect of each axis', ()
     [[1, 0.2], [5.1, 0.2]],
   ] // prettier-ignore
   expect(findingOf(shown(table, 'messages'))).toMatchObject({
-    headline:
-      'Messages: higher loss raises them with every protocol; it is not yet clear whether the protocol matters',
+    headline: 'Messages rise as loss grows; the effect of the protocol is not yet clear',
     open: true,
   })
   expect(findingOf({ ...shown(table, 'messages'), progress: { ...FINAL, failed: 3 } }).headline).toBe(

@@ -13,6 +13,7 @@ import type {
   SweepFailure,
   SweepGone,
   SweepLosses,
+  SweepNames,
   SweepNetwork,
   SweepRelative,
   SweepRun,
@@ -71,6 +72,7 @@ export const sweepsApi = {
   resume: (id: string) => withKey<Job>(at(id, '/resume'), { method: 'POST' }),
   remove: (id: string) => asVisitor<SweepGone>(at(id), { method: 'DELETE' }),
   document: (id: string) => asVisitor<unknown>(at(id, '/document')),
+  names: (id: string) => json<SweepNames>(at(id, '/names')),
   summary: (id: string) => json<SweepSummary>(at(id, '/summary')),
   decision: (id: string, goal: string, signal: AbortSignal) =>
     json<Decision>(at(id, `/decision?goal=${part(goal)}`), { signal }),

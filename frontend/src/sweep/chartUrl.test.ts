@@ -3,10 +3,11 @@ import { expect, it } from 'vitest'
 import type { Dimension } from './dimensions'
 import type { View } from './results'
 import { parseView, formatView } from './chartUrl'
+import { worded } from './dimensionsFixture'
 
 const dim = (key: string, n: number): Dimension => {
   const values = Array.from({ length: n }, (_, i) => i)
-  return { key, title: key, along: [], unit: '', numeric: true, values, names: values.map(String) }
+  return worded({ key, title: key, along: [], unit: '', numeric: true, values, names: values.map(String) })
 }
 const dims = [dim('topology.n', 4), dim('radio.loss', 3), dim('protocol', 2)]
 const first: View = {

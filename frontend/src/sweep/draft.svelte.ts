@@ -37,6 +37,7 @@ import {
   removalNote,
   successorOf,
   withDeliveryRatio,
+  type Titles,
 } from './measures'
 import { candidates, editable, inProportion, proposal, withFirst } from './proposals'
 import { totalOf } from './stacks/families'
@@ -102,6 +103,8 @@ export class Draft {
   estimate = $state.raw<SweepEstimate | null>(null)
   /** Measures that the server offers; empty: not known yet. */
   measurable = $state.raw<string[]>([])
+  /** The titles of these measures. */
+  titles = $state.raw<Titles>({})
   /** Why the server rejects the sweep. */
   problem = $state.raw<Problem | null>(null)
   starting = $state(false)
@@ -153,7 +156,7 @@ export class Draft {
           this.compare !== null && this.varied.includes(this.compare)
             ? titleOfPath(this.compare, this.fields).title
             : null,
-          measureOf(this.measured[0] ?? ALL_TRANSMISSIONS, this.protocol).title,
+          measureOf(this.measured[0] ?? ALL_TRANSMISSIONS, this.titles).title,
         ),
   )
   /** What a title may name: the first metric, the fault, the fields that vary, and the number of protocols or networks. */
@@ -394,7 +397,7 @@ export class Draft {
   lead(name: string, others: readonly string[] = this.measured): void {
     this.metrics = importantFirst([name], withDeliveryRatio([...others, name], this.protocol))
     if (this.goal && !this.revised && metricOf(this.goal) !== name)
-      this.goal = withMetric(this.goal, measureOf(totalOf(name), this.protocol))
+      this.goal = withMetric(this.goal, measureOf(totalOf(name), this.titles))
     const chart = new URLSearchParams(this.chart)
     chart.delete('y')
     this.chart = chart.toString()
@@ -479,6 +482,7 @@ export class Draft {
         if (signal.aborted) return
         this.estimate = estimate
         this.measurable = estimate.measurable
+        this.titles = estimate.measures
         if (!this.metrics.length) this.serverDefaults = estimate.metrics
       } catch (error) {
         const problem = asProblem(error)

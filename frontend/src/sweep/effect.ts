@@ -4,9 +4,9 @@
  */
 import { maxBy, minBy, sortBy } from '../util/lists'
 import { capitalise, times } from '../util/format'
-import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
+import { NOT_YET, SIZE, amid, answer, kinds, where } from './answer'
 import type { Answer } from './answer'
-import { numberAt, valueName, withUnit } from './dimensions'
+import { numberAt, withUnit } from './dimensions'
 import type { Dimension } from './dimensions'
 import { alike, below, few, linesOf, mean, withInterval } from './intervals'
 import { formatMeasure } from './measures'
@@ -14,13 +14,6 @@ import type { Measure } from './measures'
 import type { Cell } from './results'
 
 type Shape = 'rise' | 'fall' | 'lowest' | 'highest' | 'vary' | 'flat' | 'open'
-
-const EFFECTS: Partial<Record<Shape, string>> = {
-  rise: 'raises',
-  fall: 'lowers',
-  highest: 'first raises and then lowers',
-  lowest: 'first lowers and then raises',
-}
 
 /** Sorts a non-empty line of cells along x, and returns it with its first, last, lowest and highest cell. */
 function extremesOf(line: readonly Cell[], x: Dimension) {
@@ -57,8 +50,7 @@ export function trend(line: readonly Cell[], measure: Measure, x: Dimension): An
   const { along, first, last } = extremesOf(line, x)
   const middle = along.length > 2 ? [along[along.length >> 1]!] : []
   const means = [first, ...middle, last].map(
-    (cell) =>
-      `${withInterval(cell, measure)} ${x.key === SIZE ? `with ${x.names[cell.xi]} nodes` : where(x, [cell.xi])}`,
+    (cell) => `${withInterval(cell, measure)} ${where(x, [cell.xi])}`,
   )
   const grows = x.key === SIZE && measure.counted && mean(first) > 0 && shapeOf(line, x) === 'rise'
   const nodes = numberAt(x, last.xi) / numberAt(x, first.xi)
@@ -72,14 +64,14 @@ function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answ
   const name = capitalise(measure.title)
   const { first, last, lowest, highest } = extremesOf(line, x)
   const value = (cell: Cell): string => formatMeasure(mean(cell), measure)
-  const range = `as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
+  const range = `as ${x.noun} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
   const shape = shapeOf(line, x)
   switch (shape) {
     case 'lowest':
     case 'highest': {
       const extreme = shape === 'lowest' ? lowest : highest
       const is = measure.counted ? 'are' : 'is'
-      return answer(`${name} ${is} ${shape} at ${valueName(x, extreme.xi)}: ${value(extreme)}`)
+      return answer(`${name} ${is} ${shape} ${where(x, [extreme.xi])}: ${value(extreme)}`)
     }
     case 'rise':
     case 'fall':
@@ -96,36 +88,62 @@ function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answ
   }
 }
 
+const COURSES: Partial<Record<Shape, string[]>> = {
+  rise: ['rise'],
+  fall: ['fall'],
+  highest: ['rise', 'fall'],
+  lowest: ['fall', 'rise'],
+}
+
 /**
- * Describes how `x` affects the metric at the values of `other`, as in "higher loss lowers it with 6 of 8 protocols".
- * The argument `it` names the metric.
+ * Says what the metric does along `x`, as in "falls as loss grows, but only with 6 subscribers". Returns null if the
+ * intervals do not tell yet.
  */
-export function effectOf(
-  cells: readonly Cell[],
-  x: Dimension,
-  other: Dimension,
-  it: string,
-): { text: string; open: boolean } {
+function effectOf(cells: readonly Cell[], x: Dimension, other: Dimension, measure: Measure): string | null {
   const lines = linesOf(cells, 'si')
     .filter((line) => line.length > 1)
     .map((line) => ({ at: line[0].si, shape: shapeOf(line, x) }))
-  if (!lines.length) return { text: `too few values can be compared along ${named(x)}`, open: false }
-  const there = (some: typeof lines): string =>
-    some.length > 2 && some.length < other.values.length
-      ? `${amid(other)} ${some.length} of ${other.values.length} ${kinds(other)}`
-      : where(
-          other,
-          some.map(({ at }) => at),
-        )
+  if (!lines.length)
+    return `${measure.counted ? 'have' : 'has'} too few values to show the effect of ${x.noun}`
+  const flat = lines.filter(({ shape }) => shape === 'flat')
   const clear = lines.filter(({ shape }) => shape !== 'flat' && shape !== 'open')
-  if (!clear.length)
-    return lines.every(({ shape }) => shape === 'flat')
-      ? { text: `${named(x)} hardly changes ${it} ${there(lines)}`, open: false }
-      : { text: `${NOT_YET} whether ${named(x)} matters`, open: true }
-  const first = clear[0]!.shape
-  const way = clear.every(({ shape }) => shape === first) && EFFECTS[first]
-  const does = way
-    ? `${named(x).replace(/^(the )?/, (the) => (the ? 'a higher ' : 'higher '))} ${way}`
-    : `${named(x)} changes`
-  return { text: `${does} ${it} ${there(clear)}`, open: false }
+  if (!clear.length && flat.length < lines.length) return null
+  const [some, all] = [clear.length ? clear : flat, other.values.length]
+  const course = some.every(({ shape }) => shape === some[0]!.shape) && COURSES[some[0]!.shape]
+  const does = course
+    ? `${course.length > 1 ? 'first ' : ''}${course.map((word) => verb(word, measure)).join(' and then ')} as ${x.noun} grows`
+    : `${clear.length ? '' : 'hardly '}${verb('depend', measure)} on ${x.noun}`
+  if (some.length === all) return does
+  const at = some.map((line) => line.at)
+  const isCounted = some.length > (other.numeric ? 3 : 2)
+  const there = isCounted ? `${amid(other)} ${some.length} of ${all} ${kinds(other)}` : where(other, at)
+  // "Only" needs evidence that the other lines are flat.
+  return `${does}, ${clear.length && clear.length + flat.length === all ? 'but only' : 'at least'} ${there}`
 }
+
+/** Describes how the metric depends on two axes. In these cells, `si` indexes `first`, and `xi` indexes `second`. */
+export function effects(
+  cells: readonly Cell[],
+  first: Dimension,
+  second: Dimension,
+  measure: Measure,
+): Answer {
+  const [a, b] = [effectOf(turned(cells), first, second, measure), effectOf(cells, second, first, measure)]
+  const [name, it, depends] = [
+    capitalise(measure.title),
+    measure.counted ? 'they' : 'it',
+    verb('depend', measure),
+  ]
+  if (a === `${depends} on ${first.noun}` && b === `${depends} on ${second.noun}`)
+    return answer(`${name} ${a} and on ${second.noun}`)
+  if (a && b) return answer(`${name} ${a}${a.includes(',') ? `; ${it}` : ', and'} ${b}`)
+  if (a || b)
+    return answer(`${name} ${a ?? b}; the effect of ${(a ? second : first).noun} is not yet clear`, true)
+  return answer(
+    `${capitalise(NOT_YET)} whether ${measure.title} ${depends} on ${first.noun} or on ${second.noun}`,
+    true,
+  )
+}
+
+/** Swaps the x index and the series index of each cell. */
+export const turned = (cells: readonly Cell[]): Cell[] => cells.map((c) => ({ ...c, si: c.xi, xi: c.si }))

@@ -5,10 +5,10 @@ import type { Answer } from './answer'
 import { asSweep } from './document'
 import { findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
-import { fullNames, dimensionsOf, pointName } from './dimensions'
+import { pointName } from './dimensions'
+import { dimensionsOf, worded } from './dimensionsFixture'
 import { cellsOf, defaultView, fixedAxes, assignAxis, rankOf } from './results'
 import type { Dimension } from './dimensions'
-import type { Axis } from './document'
 import type { Cell, View } from './results'
 
 const hops = measureOf('hops_per_delivery')
@@ -39,7 +39,7 @@ const cell = (xi: number, si: number, mean: number | null, half = 0.1, n = 60): 
   spread: around(mean, half, n),
   biased: false,
 })
-const degree: Dimension = {
+const degree = worded({
   key: 'topology.mean_degree',
   title: 'Mean degree',
   along: [],
@@ -47,8 +47,8 @@ const degree: Dimension = {
   numeric: true,
   values: [8, 16, 30],
   names: ['8', '16', '30'],
-}
-const protocol: Dimension = {
+})
+const protocol = worded({
   key: 'protocol',
   title: 'Protocol',
   along: [],
@@ -56,7 +56,7 @@ const protocol: Dimension = {
   numeric: false,
   values: ['PSVR', 'Shen'],
   names: ['PSVR', 'Shen'],
-}
+})
 /** Returns the headline and details for these cells, joined with " | ". */
 const find = (
   cells: Cell[],
@@ -69,12 +69,12 @@ const whole = ({ headline, details }: Answer): string => [headline, ...details].
 
 describe('two axes', () => {
   it.each([
-    [[2, 6, 3], [3, 7, 4], 'higher mean degree first raises and then lowers'],
-    [[6, 2, 5], [7, 3, 6], 'higher mean degree first lowers and then raises'],
-    [[2, 6, 3], [7, 3, 6], 'mean degree changes'],
+    [[2, 6, 3], [3, 7, 4], 'first rise and then fall as mean degree grows, and depend on'],
+    [[6, 2, 5], [7, 3, 6], 'first fall and then rise as mean degree grows, and depend on'],
+    [[2, 6, 3], [7, 3, 6], 'depend on mean degree and on'],
   ])('describes a turning point only if the lines %j and %j share it', (a, b, words) => {
     const cells = [a, b].flatMap((means, si) => means.map((mean, xi) => cell(xi, si, mean)))
-    expect(find(cells)).toContain(`Hops per delivery: ${words} them with every protocol`)
+    expect(find(cells)).toBe(`Hops per delivery ${words} the protocol`)
   })
 
   it('names no effect while the means leave out runs that did not heal', () => {
@@ -87,11 +87,11 @@ describe('two axes', () => {
   })
 
   it('uses the preposition "on" for a network and "with" for a radio', () => {
-    const cells = [0, 1].flatMap((si) => [cell(0, si, 6), cell(1, si, 2)])
+    const cells = [cell(0, 0, 6), cell(1, 0, 2), cell(0, 1, 6), cell(1, 1, 6)]
     expect(find(cells, hops, { ...protocol, key: 'topology', title: 'Network' })).toContain(
-      'on every network',
+      'but only on PSVR',
     )
-    expect(find(cells, hops, { ...protocol, key: 'radio', title: 'Radio' })).toContain('with every radio')
+    expect(find(cells, hops, { ...protocol, key: 'radio', title: 'Radio' })).toContain('but only with PSVR')
   })
 
   it('speaks of the whole sweep if the chart holds an axis fixed, and of the chart in the details', () => {
@@ -124,24 +124,24 @@ describe('a single line', () => {
     [[3, 3.5, 4], 'Hops per delivery rise from 3.00 to 4.00 as mean degree grows from 8 to 30'],
     [[4, 4.05, 4.1], 'Hops per delivery hardly change as mean degree grows from 8 to 30'],
     [[4, 4.25, 4.1], 'Hops per delivery move between 4.00 and 4.25 as mean degree grows from 8 to 30'],
-    [[4, 2, 5], 'Hops per delivery are lowest at mean degree 16: 2.00'],
-    [[4, 9, 5], 'Hops per delivery are highest at mean degree 16: 9.00'],
+    [[4, 2, 5], 'Hops per delivery are lowest with a mean degree of 16: 2.00'],
+    [[4, 9, 5], 'Hops per delivery are highest with a mean degree of 16: 9.00'],
   ])('describes the trend of the means %j', (means, text) =>
     expect(find(line(...means), hops, null)).toBe(text),
   )
 
   it.each([
     [[3, 3.5, 4], 'as speed grows from 8 m/s to 30 m/s'],
-    [[4, 2, 5], 'lowest at speed 16 m/s:'],
+    [[4, 2, 5], 'lowest with a speed of 16 m/s:'],
   ])('names the unit of its axis: %j', (means, text) => {
-    const x = { ...degree, title: 'Speed', unit: 'm/s' }
+    const x = worded({ ...degree, title: 'Speed', unit: 'm/s' })
     const shown = { cells: line(...means), measure: hops, x, series: null, facet: null }
     expect(findingOf({ ...shown, progress }).headline).toContain(text)
   })
 
-  it('compares the growth with the number of nodes, also if labels count them', () => {
-    const axis = { path: 'topology.n', values: [10, 40], labels: ['10 nodes', '40 nodes'] }
-    const [x] = dimensionsOf([axis], () => ({ title: 'Nodes', unit: '' }))
+  it('compares the growth with the number of nodes', () => {
+    const axis = { path: 'topology.n', values: [10, 40] }
+    const [x] = dimensionsOf([axis], () => 'Nodes')
     expect(find(line(3, 6), hops, null, x)).toContain('That is 2× as many for 4× as many nodes')
   })
 
@@ -167,7 +167,7 @@ describe('from the summary to a chart', () => {
     compare: 'protocol',
     repetitions: 60,
   })
-  const dims = dimensionsOf(document.axes, (path) => ({ title: path.split('.').at(-1) ?? '', unit: '' }))
+  const dims = dimensionsOf(document.axes, (path) => path.split('.').at(-1) ?? '')
   const view = defaultView(document, dims, ['hops_per_delivery'])
   const summary: SweepSummary = {
     engine: '2.1.0',
@@ -225,7 +225,7 @@ describe('from the summary to a chart', () => {
     const axes = document.axes.map((axis) =>
       'path' in axis && axis.path === 'protocol' ? { path: 'protocol', values: names } : axis,
     )
-    const many = dimensionsOf(axes, (title) => ({ title, unit: '' }))
+    const many = dimensionsOf(axes)
     const { x, series } = defaultView({ ...document, axes }, many, ['messages'])
     expect([view.x, view.series]).toEqual(['radio.loss', 'protocol'])
     expect([x, series]).toEqual(['protocol', 'topology.mean_degree'])
@@ -244,61 +244,6 @@ describe('from the summary to a chart', () => {
       'topology.mean_degree',
     ])
     expect(looked('series', '')).toEqual(['radio.loss', '', ''])
-  })
-
-  it('names the values of zipped axes together, and rounds computed range values', () => {
-    const [nodes, lease] = dimensionsOf(
-      [
-        {
-          zip: [
-            { path: 'n', values: [50, 100] },
-            { path: 'radio.loss', values: [0, 0.1] },
-          ],
-        },
-        { path: 'lease', from: 1, to: 10, count: 3, scale: 'log' },
-      ],
-      (path) => ({ title: path, unit: '' }),
-    )
-    expect(nodes).toMatchObject({
-      names: ['50 with radio.loss 0 %', '100 with radio.loss 10 %'],
-      numeric: true,
-      along: ['radio.loss'],
-    })
-    const [longer] = dimensionsOf(
-      [
-        {
-          zip: [
-            { path: 'lease', values: [5, 10] },
-            { path: 'forget', values: [12.5, 25] },
-          ],
-        },
-      ],
-      (path) => ({ title: path, unit: '' }),
-    )
-    expect(longer).toMatchObject({ names: ['5', '10'], along: ['forget in proportion'] })
-    expect(lease?.names).toEqual(['1', '3.162', '10'])
-    expect(lease && fullNames(lease)[1]).toBe('lease 3.162')
-  })
-
-  it('keys object values as in result rows, and names them by the fields that differ', () => {
-    const values = [
-      { kind: 'line', n: 5 },
-      { n: 4, kind: 'line' },
-      { kind: 'grid', n: 4 },
-    ]
-    const title = (): { title: string; unit: string } => ({ title: 'Network', unit: '' })
-    const of = (axis: Axis): Dimension | undefined => dimensionsOf([axis], title)[0]
-    expect(of({ path: 'topology', values })).toMatchObject({
-      values: ['{"kind":"line","n":5}', '{"kind":"line","n":4}', '{"kind":"grid","n":4}'],
-      names: ['line, n 5', 'line, n 4', 'grid'],
-    })
-    expect(of({ path: 'topology', values, labels: ['a', 'b', 'c'] })?.values).toEqual(['a', 'b', 'c'])
-    expect(of({ path: 'protocol', values: [{ name: 'psvr' }, { name: 'shen' }] })?.values).toEqual([
-      'psvr',
-      'shen',
-    ])
-    const mesh = of({ path: 'topology', values: [{ kind: 'builtin', name: 'leipzig' }] })
-    expect(mesh && pointName({ topology: 'leipzig' }, [mesh])).toBe('leipzig')
   })
 
   it('names a point by its axis values', () =>
@@ -331,15 +276,29 @@ describe('formatting of metric values', () => {
     expect(formatMean(6.081, 0.419, hops)).toEqual(['6.08', '0.42']))
 })
 
-it('words the parameters of a class, and a number of chosen nodes', () => {
-  const axes = ['hop_limit', 'routers'].map((path) => ({ path, values: [1, 5] }))
-  const [x = null, series = null] = dimensionsOf(axes, (title) => ({
-    title,
-    unit: '',
-    listed: { is_set: title === 'routers' },
-  }))
-  const cells = [cell(0, 0, 0.5, 0.01), cell(1, 0, 0.7, 0.01), cell(0, 1, 0.6, 0.01), cell(1, 1, 0.8, 0.01)]
-  expect(findingOf({ cells, measure: ratio, x, series, progress }).headline).toBe(
-    'Delivery ratio: higher hop limit raises it at every number of routers; a higher number of routers raises it at every hop limit',
-  )
+describe('the headline for two axes', () => {
+  const axes = [
+    { path: 'radio.loss', values: [0, 0.1] },
+    { path: 'subscribers', values: [2, 6] },
+  ]
+  const [x = null, series = null] = dimensionsOf(axes, (path) => path.replace('radio.', ''))
+  const SUBSCRIBERS = 'the number of subscribers'
+  // Each case has the means for 2 and then 6 subscribers, without and with loss, and the half-widths of the intervals.
+  it.each([
+    [[0.9, 0.7, 0.8, 0.6], [], `Delivery ratio falls as loss grows, and falls as ${SUBSCRIBERS} grows`],
+    [[0.9, 0.7, 0.9, 0.7], [], `Delivery ratio falls as loss grows, and hardly depends on ${SUBSCRIBERS}`],
+    [
+      [0.9, 0.9, 0.9, 0.7], [],
+      `Delivery ratio falls as loss grows, but only with 6 subscribers; it falls as ${SUBSCRIBERS} grows, but only with a loss of 10 %`,
+    ],
+    [
+      [0.9, 0.8, 0.9, 0.7], [0.01, 0.2],
+      `Delivery ratio falls as loss grows, at least with 6 subscribers; the effect of ${SUBSCRIBERS} is not yet clear`,
+    ],
+    [[0.9, 0.7, 0.7, 0.9], [], `Delivery ratio depends on loss and on ${SUBSCRIBERS}`],
+    [[0.5, 0.5, 0.5, 0.5], [0.2, 0.2], `It is not yet clear whether delivery ratio depends on loss or on ${SUBSCRIBERS}`],
+  ])('words the means %j ± %j', (means, halves: number[], headline) => {
+    const cells = means.map((mean, k) => cell(k % 2, k >> 1, mean, halves[k] ?? 0.01))
+    expect(findingOf({ cells, measure: ratio, x, series, progress }).headline).toBe(headline)
+  }) // prettier-ignore
 })

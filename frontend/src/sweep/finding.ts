@@ -7,7 +7,7 @@ import type { Answer } from './answer'
 import type { ChartSpec } from './charts/spec'
 import { numberAt, valueName } from './dimensions'
 import type { Dimension } from './dimensions'
-import { effectOf, trend } from './effect'
+import { effects, trend, turned } from './effect'
 import { notComparable } from './incomparable'
 import { few, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
@@ -132,9 +132,6 @@ function answerOf(shown: Shown): Answer {
   return third?.dim ? { ...found, headline: `${found.headline} (${valueName(third.dim, 0)})` } : found
 }
 
-/** Swaps the x index and the series index of each cell. */
-const turned = (cells: readonly Cell[]): Cell[] => cells.map((c) => ({ ...c, si: c.xi, xi: c.si }))
-
 /**
  * Chooses and writes the kind of answer: spread, trend or effects. In `all`, `si` indexes `asked` and `xi`
  * indexes `other`.
@@ -145,7 +142,6 @@ function answerAlong(
   other: Dimension | null,
   { measure }: Shown,
 ): Answer {
-  const name = capitalise(measure.title)
   const cells = all.filter(({ spread }) => spread.mean !== null)
   const [first] = cells
   if (!first) return rangeOf(all, measure)
@@ -160,9 +156,7 @@ function answerAlong(
   if (!other && (!asked.numeric || cells.length < 2)) return stating(rangeOf(cells, measure))
   const line = sortBy(all, ({ si }) => numberAt(asked, si))
   if (!other) return stating(trend(turned(cells), measure, asked), line)
-  const a = effectOf(turned(cells), asked, other, measure.counted ? 'them' : 'it')
-  const b = effectOf(cells, other, asked, measure.counted ? 'them' : 'it')
-  return stating(answer(`${name}: ${a.text}; ${b.text}`, a.open || b.open))
+  return stating(effects(cells, asked, other, measure))
 }
 
 /** Answers "How much do runs differ?". */

@@ -4,7 +4,7 @@ import { sumBy } from '../util/lists'
 import { printedBy } from '../util/pythonFixture'
 import type { Decision, SweepSummary } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import type { SweepDocument } from './document'
 import { pageOf } from './pageFixture'
 
@@ -19,7 +19,7 @@ const { control, ...sweeps } = printedBy('tests.backend.jobs.impostor_sweeps') a
 
 /** Returns the verdict on a metric, which the page shows with its notes, and the stars of the chart. */
 function page({ document, summary, decisions }: Swept, metric: string) {
-  const dims = dimensionsOf(document.axes, () => ({ title: '', unit: '' }))
+  const dims = dimensionsOf(document.axes, () => '')
   const { verdict, contenders = [], notes = [] } = decisions[metric]?.cells[0] ?? {}
   const names = contenders.map((k) => ['Honest', 'Impostor'][k])
   const starred = pageOf(document, dims, summary, metric).cells.map(({ biased }) => biased)

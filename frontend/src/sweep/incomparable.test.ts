@@ -1,7 +1,7 @@
 /** Tests that no headline compares values along an axis on which the server says that the metric cannot. */
 import { expect, it } from 'vitest'
 import type { SweepRelative, SweepSummary } from '../wire/messages.gen'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import type { SweepDocument } from './document'
 import { findingOf } from './finding'
 import { measureOf } from './measures'
@@ -14,7 +14,7 @@ const axes: SweepDocument['axes'] = [
   { path: PROTOCOL, values: ['a', 'b'] },
   { path: INTERVAL, values: [0.1, 0.2] },
 ]
-const dims = dimensionsOf(axes, (path) => ({ title: path === INTERVAL ? 'Interval' : 'Protocol', unit: '' }))
+const dims = dimensionsOf(axes, (path) => (path === INTERVAL ? 'Interval' : 'Protocol'))
 const always = (mean: number) => ({ n: SEEDS, mean, min: mean, max: mean, ci95_low: mean, ci95_high: mean })
 /** The values 1 to 4, relative to the first protocol. */
 const paired = {

@@ -1,40 +1,23 @@
 /** Tests the titles, units and captions of sweep metrics. */
 import { expect, test } from 'vitest'
-import type { Protocol } from '../wire/messages.gen'
 import { averaging } from './averaging'
-import { measureOf, protocolsOnAxes, titleWithUnit, withDeliveryRatio } from './measures'
+import { measureOf, titleWithUnit, withDeliveryRatio } from './measures'
 import type { Cell } from './results'
 
-const protocol = (name: string, metrics?: Protocol['metrics']) =>
-  ({ name, layers: [], metrics }) as unknown as Protocol
-
 test('a percentile has its own title, and the unit and direction of the delay', () => {
-  const titles = ['p50', 'p95', 'p1', 'p92', 'p99.9'].map((p) => titleWithUnit(measureOf(`delay_s.${p}`)))
-  expect(titles).toEqual([
-    'Median time until delivery (s)',
-    '95th percentile of the time until delivery (s)',
-    '1st percentile of the time until delivery (s)',
-    '92nd percentile of the time until delivery (s)',
-    '99.9th percentile of the time until delivery (s)',
-  ])
+  const titles = ['p50', 'p95'].map((p) => titleWithUnit(measureOf(`delay_s.${p}`)))
+  expect(titles).toEqual(['Median time until delivery (s)', '95th percentile of the time until delivery (s)'])
   expect(measureOf('delay_s.p95').better).toBe('less')
   expect(withDeliveryRatio(['delay_s.p95'])).toEqual(['delivery_ratio', 'delay_s.p95'])
 })
 
-test('a custom metric takes its title and unit from a protocol in the sweep', () => {
-  const all = [
-    protocol('unrelated', { 'mean.queue': { title: 'waiting time', unit: 's' } }),
-    protocol('psvr'),
-    protocol('mine', { 'mean.queue': { title: 'queue length', unit: 'packets' } }),
-  ]
-  for (const axis of [
-    { path: 'protocol.name', values: ['psvr', 'mine'] },
-    { zip: [{ path: 'protocol', values: [{ name: 'psvr' }, { name: 'mine' }] }] },
-  ]) {
-    const measure = measureOf('mean.queue', protocol('psvr'), protocolsOnAxes([axis], all))
-    expect(titleWithUnit(measure)).toBe('Queue length (packets)')
-  }
-  expect(measureOf('mean.eager_links').title).toBe('mean of eager links')
+test('the server’s titles replace those of the declarations', () => {
+  const titles = { 'mean.queue': { title: 'queue length', unit: 'packets' } }
+  expect(titleWithUnit(measureOf('mean.queue', titles))).toBe('Queue length (packets)')
+  expect(['mean.queue', 'constructor'].map((name) => measureOf(name).title)).toEqual([
+    'mean of queue',
+    'constructor',
+  ])
 })
 
 test('the caption says that runs are averaged, and counts the runs without deliveries', () => {

@@ -1,12 +1,12 @@
 /** Provides the title, unit and better direction of each sweep metric, and formats metric values. */
-import { capitalise, ordinal } from '../util/format'
+import { capitalise } from '../util/format'
 import { unitFor, type Unit } from '../util/units'
-import type { Protocol } from '../wire/messages.gen'
+import { MEASURES } from '../wire/measures.gen'
+import type { Protocol, SweepMeasure } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
 import { REMOVED_METRICS } from '../wire/removedMetrics.gen'
-import { isObject, formatNumber, plainAxes } from './document'
-import type { SweepDocument } from './document'
-import { FAMILIES, familyNamed, familyOfPart } from './stacks/families'
+import { formatNumber } from './document'
+import { FAMILIES, familyNamed } from './stacks/families'
 
 export interface Measure {
   name: string
@@ -28,9 +28,15 @@ export interface Measure {
   says: string
   /** A quotient, such as hops per delivery, keeps its decimals. */
   is_ratio?: boolean
+  /** It belongs to the network, so nobody wins it. */
+  is_optimum?: boolean
   /** The values are B/A − 1 for a reference A, so they may be negative or above 100 %. */
   is_relative?: boolean
 }
+
+/** What the server says about the metrics of a sweep, by name. */
+export type Titles = Readonly<Record<string, SweepMeasure>>
+const BUILT_IN: Titles = MEASURES
 
 type Declared = Omit<Measure, 'name'> & { family: string }
 const DECLARED: Readonly<Record<string, Declared>> = METRICS
@@ -54,7 +60,7 @@ const UNKNOWN: Declared = {
 export function measuresOf(
   protocol: Protocol | null,
   names: readonly string[] = [],
-  others: readonly Protocol[] = [],
+  titles: Titles = {},
 ): Measure[] {
   const serves = protocol?.services.includes('publish') ?? true
   const declared = serves
@@ -65,38 +71,34 @@ export function measuresOf(
     : [ALL_TRANSMISSIONS, 'events']
   return (names.length ? names : declared)
     .filter((name) => name !== 'end_s')
-    .map((name) => measureOf(name, protocol, others))
+    .map((name) => measureOf(name, titles))
 }
 
 /**
  * The measure of a column, by its name: "bytes", "wrong.tree" (a member of the family "wrong"), or "delay_s.p95"
- * (a percentile). A protocol's own metric takes its title and unit from `protocol`, or else from the `others`.
+ * (a percentile). The `titles` of a sweep also cover the metrics of plug-ins.
  */
-export function measureOf(
-  name: string,
-  protocol: Protocol | null = null,
-  others: readonly Protocol[] = [],
-): Measure {
+export function measureOf(name: string, titles: Titles = {}): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
-  // The name may come from an address, and every object has a member such as `constructor`.
-  const declared = [DECLARED, REMOVED].find((table) => Object.hasOwn(table, family))?.[family]
-  const { family: members, title, ...rest } = declared ?? UNKNOWN
-  if (!members && member)
-    return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
-  const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
-  const part = familyOfPart(name)?.parts.find(({ metric }) => metric === name)
-  const words = (): string => part?.title.toLowerCase() ?? memberTitle(members, member || name, protocol)
-  // Of the bytes by layer, only those of publications depend on who is reached.
-  const isOverhead = family === 'bytes_for' && !['', 'publications', 'other'].includes(member)
-  const of_delivered = rest.of_delivered && !isOverhead
+  const { family: members, title, ...rest } = entryOf(family, DECLARED, REMOVED) ?? UNKNOWN
+  const isPercentile = !members && member
   return {
     ...rest,
     name,
-    of_delivered,
-    title: own?.title || (familyNamed(name)?.title ?? title.replace('{}', words)),
-    unit: own?.unit ?? rest.unit,
+    title:
+      familyNamed(name)?.title ??
+      (isPercentile ? name : title.replace('{}', () => member.replaceAll('_', ' ') || name)),
+    ...(isPercentile && {
+      says: '',
+      help: `${member.slice(1)} % of a run's deliveries take at most this long.`,
+    }),
+    ...entryOf(name, titles, BUILT_IN),
   }
 }
+
+/** The name may come from an address, and every object has a member such as `constructor`. */
+const entryOf = <T>(name: string, ...tables: Readonly<Record<string, T>>[]): T | undefined =>
+  tables.find((table) => Object.hasOwn(table, name))?.[name]
 
 /** Returns the metric that replaces a removed metric, in a sweep with this method, and any other name as it is. */
 export const successorOf = (name: string, method?: string): string =>
@@ -106,48 +108,12 @@ export const successorOf = (name: string, method?: string): string =>
 export const removalNote = (source: string, name: string, successor: string): string =>
   `${source} names the metric “${name}”, which was removed. The chart shows its successor, the ${measureOf(successor).title}.`
 
-function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {
-  const rank = !Number.isInteger(percent) ? `${percent}th` : percent === 50 ? '' : ordinal(percent)
-  return {
-    title: rank ? `${rank} percentile of the ${title}` : `median ${title}`,
-    help: `${percent} % of a run's deliveries take at most this long.`,
-  }
-}
-
-/** The protocols that the axes of a sweep name. */
-export function protocolsOnAxes(axes: SweepDocument['axes'], all: readonly Protocol[]): Protocol[] {
-  const names = axes
-    .flatMap(plainAxes)
-    .flatMap((axis) => (/^protocol(\.name)?$/.test(axis.path) && 'values' in axis ? axis.values : []))
-    .map((value) => (isObject(value) ? value['name'] : value))
-  return all.filter(({ name }) => names.includes(name))
-}
-
-/** Returns the readable name of a member of a metric family, such as a layer or a message type. */
-function memberTitle(family: string, member: string, protocol: Protocol | null): string {
-  if (family === 'layer')
-    return (protocol?.layers.find((l) => l.name === member)?.title ?? member).toLowerCase()
-  if (family === 'cost') {
-    const [message = '', part = ''] = member.split('.')
-    return part === 'overlay'
-      ? `${message} messages between peers`
-      : `hops of ${message} messages ${part === 'access' ? 'over access links' : 'between routers'}`
-  }
-  if (family === 'senders' || family === 'nodes')
-    return member === 'most'
-      ? 'the busiest node'
-      : `the average ${member === 'mean' ? 'node' : member.slice(0, -1)}`
-  return family === 'message' ? member : member.replace(/[-_.]/g, ' ')
-}
-
 /** The total that counts every hop, and can therefore compare all protocols. */
 export const ALL_TRANSMISSIONS = 'all_transmissions'
 export const MISSED_WHILE_HEALING = 'missed_while_healing'
 export const DELIVERY_RATIO = 'delivery_ratio'
 /** The metric that counts unreachable subscribers too. */
 export const REACH = 'delivery_of_published'
-
-export const isOptimum = (name: string): boolean => name === 'optimum' || name === 'optimum_per_publication'
 
 /** Adds the delivery ratio to the metrics if any of them depends on how many deliveries there were. */
 export const withDeliveryRatio = (names: readonly string[], protocol: Protocol | null = null): string[] =>

@@ -1,6 +1,6 @@
 /** Lets tests read the verdict of a relative chart of two rivals, and check that swapping the rivals mirrors it. */
 import { expect } from 'vitest'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import { asSweep } from './document'
 import { related } from './relativeFixture'
 import { relativeAnswer } from './relativeText'
@@ -16,7 +16,7 @@ export type Verdict = 'higher' | 'lower' | 'same' | 'open' | 'none'
 const MIRRORED = { higher: 'lower', lower: 'higher', same: 'same', open: 'open', none: 'none' } as const
 
 const axes = [{ path: 'protocol', values: [{ name: 'a' }, { name: 'b' }], labels: ['A', 'B'] }]
-const dims = dimensionsOf(axes, () => ({ title: 'Protocol', unit: '' }))
+const dims = dimensionsOf(axes, () => 'Protocol')
 
 /** Returns what the chart says about the other rival if the rival with the index `at` is the reference. */
 export async function relativeChart(rivals: readonly [Rival, Rival], metric: string, at: number) {

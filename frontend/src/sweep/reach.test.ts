@@ -1,7 +1,7 @@
 /** Tests how headlines word the standings of their points. */
 import { describe, expect, it } from 'vitest'
 import type { Standing, SweepSummary } from '../wire/messages.gen'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import { asSweep } from './document'
 import type { Axis } from './document'
 import { biasNote } from './finding'
@@ -32,7 +32,7 @@ function page(metric: string, axes: Axis[], ...given: [number, Standing][]) {
   const base = { version: 1, topology: { kind: 'line', n: 5 }, protocol: { name: 'P' } }
   const compare = axes.includes(PROTOCOLS) ? { compare: 'protocol' } : {}
   const document = asSweep({ base, axes, repetitions: 9, ...compare })
-  const dims = dimensionsOf(axes, (path) => ({ title: path.split('.').at(-1) ?? '', unit: '' }))
+  const dims = dimensionsOf(axes, (path) => path.split('.').at(-1) ?? '')
   const points = given.map(([mean, standing], point) => {
     const half = mean === 1 ? 0 : 0.1
     const spread = {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { specOf } from './charts/spec'
 import { parseView } from './chartUrl'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import { findingOf, type Progress } from './finding'
 import { related } from './relativeFixture'
 import { unpaired } from './relativeText'
@@ -16,11 +16,8 @@ const dims = dimensionsOf(
     { path: 'workload.subscribers', values: [1, 10] },
     { path: 'protocol', values: [{ name: 'psvr' }, { name: 'source-trees' }] },
   ],
-  (path) => ({ title: path === 'protocol' ? 'Protocol' : 'Subscribers', unit: '' }),
-  [
-    { name: 'psvr', title: 'PSVR' },
-    { name: 'source-trees', title: 'Source trees' },
-  ],
+  (path) => (path === 'protocol' ? 'Protocol' : 'Subscribers'),
+  { psvr: 'PSVR', 'source-trees': 'Source trees' },
 )
 const FIRST: View = {
   chart: 'lines',
@@ -115,7 +112,7 @@ it('a single point has its interval in the headline', async () => {
 it('the reference may be on any axis', async () => {
   const { spec, headline } = await chart('relative.workload.subscribers=1')
   expect(rounded(...spec.dots.slice(6).map(({ y }) => y))).toEqual([187.5, 350, -87.5, 337.5, 675, 0])
-  expect(headline).toContain(`${NAME} subscribers 1: subscribers 10 is between +150 % and +338 %`)
+  expect(headline).toContain(`${NAME} 1 subscribers: 10 subscribers is between +150 % and +338 %`)
 })
 
 it('a chart of the reference alone says so', async () =>
@@ -148,10 +145,7 @@ it('finished runs that the chart does not cover yet are not called unfinished', 
 it.each(['facet=topology.mean_degree', 'series=topology.mean_degree', 'at.topology.mean_degree=0'])(
   'with a further axis, the headline gives the range of the whole sweep: %s',
   async (hash) => {
-    const degrees = dimensionsOf([{ path: 'topology.mean_degree', values: [8, 16] }], () => ({
-      title: 'Mean degree',
-      unit: '',
-    }))
+    const degrees = dimensionsOf([{ path: 'topology.mean_degree', values: [8, 16] }], () => 'Mean degree')
     const three = [...degrees, ...dims]
     const runs = [15, 10, 11, 10, 30, 10, 5, 10].map((v) => [v, v, v])
     const { view } = parseView(`${TREES}&${hash}`, FIRST, three, [METRIC])

@@ -1,7 +1,7 @@
 /** Writes the headline and the notes of a chart whose values are relative to a reference. */
 import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
-import { answer, named, type Answer } from './answer'
+import { answer, type Answer } from './answer'
 import { numberAt, valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
 import { differenceText, mean, meanTexts } from './intervals'
@@ -124,9 +124,7 @@ function percentages(
   }
   const [lowest, highest] = [minBy(cells, mean)!, maxBy(cells, mean)!]
   const [first, last] = [lines[0]![0]!, lines[0]!.at(-1)!]
-  const along = isTrend
-    ? ` as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
-    : ''
+  const along = isTrend ? ` as ${x.noun} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}` : ''
   return lines.length > MOST_RIVALS
     ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
     : andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along

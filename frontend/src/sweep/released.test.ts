@@ -4,7 +4,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { readSweepPath } from '../state/url'
 import type { Job } from '../wire/messages.gen'
 import { parseView } from './chartUrl'
-import { dimensionsOf } from './dimensions'
+import { dimensionsOf } from './dimensionsFixture'
 import type { SweepDocument } from './document'
 import { failureAxisOf } from './failures/axis'
 import { answerTo } from './questions/answered'
@@ -22,7 +22,7 @@ const { id, document, storage, addresses } = released('2.4.0/addresses.json') as
 
 it.each(Object.entries(addresses))('the address %s keeps its meaning', (address, then) => {
   const { pathname, hash } = new URL(address, 'http://host')
-  const dims = dimensionsOf(document.axes, (path) => ({ title: path, unit: '' }))
+  const dims = dimensionsOf(document.axes)
   const first = defaultView(document, dims, document.metrics)
   const now = { path: readSweepPath(pathname), ...parseView(hash, first, dims, document.metrics) }
   expect(now).toMatchObject(then)
@@ -42,7 +42,7 @@ const { charts, failures } = released('2.6.0/browser.json') as {
 }
 
 it.each(Object.entries(charts))('the chart #%s keeps its meaning', (fragment, then) => {
-  const dims = dimensionsOf(failureSweep.axes, (path) => ({ title: path, unit: '' }))
+  const dims = dimensionsOf(failureSweep.axes)
   const first = {
     chart: 'map' as const,
     metric: 'expected',

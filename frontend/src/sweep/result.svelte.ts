@@ -8,6 +8,7 @@ import type {
   SweepDots,
   SweepFailure,
   SweepGoal,
+  SweepNames,
   SweepRun,
   SweepSpread,
   SweepSummary,
@@ -21,7 +22,6 @@ import { asSweep } from './document'
 import type { SweepDocument } from './document'
 import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
-import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { cellAt, withStarsOf } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
@@ -29,16 +29,8 @@ import { metricOf } from './goal/goal'
 import { shownGoal } from './goal/shownGoal'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { filledIn } from '../run/automatic'
-import {
-  measureOf,
-  defaultMeasures,
-  importantFirst,
-  isOptimum,
-  successorOf,
-  protocolsOnAxes,
-} from './measures'
+import { measureOf, defaultMeasures, importantFirst, successorOf } from './measures'
 import type { Measure } from './measures'
-import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
 import type { Cell, View } from './results'
 import { backOffMs } from '../wire/reconnecting'
@@ -92,6 +84,7 @@ export class Result {
   /** The metric that the question asks for, if the sweep has not recorded it. */
   wanted = $state<string | null>(null)
   readonly rerun: Rerun = new Rerun(this)
+  private names = $state.raw<SweepNames>({ axes: [], measures: {} })
   private protocols = $state.raw<Protocol[]>([])
   private schema = $state.raw<Schema | null>(null)
 
@@ -113,12 +106,7 @@ export class Result {
   readonly protocol = $derived(
     this.protocols.find((p) => p.name === this.document?.base.protocol.name) ?? null,
   )
-  readonly fields = $derived(
-    this.document && this.schema ? fieldsToVary(this.document.base, this.schema, this.protocols) : [],
-  )
-  readonly dims = $derived(
-    dimensionsOf(this.document?.axes ?? [], (path) => titleOfPath(path, this.fields), this.protocols),
-  )
+  readonly dims = $derived(this.names.axes)
   readonly metrics = $derived.by(() => {
     const there = Object.keys(this.summary?.points[0]?.metrics ?? {})
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)
@@ -128,7 +116,6 @@ export class Result {
     const parts = wanted.flatMap((name) => familyNamed(name)?.parts.map(({ metric }) => metric) ?? [])
     return importantFirst([...new Set([...named, ...parts])], there)
   })
-  private readonly compared = $derived(protocolsOnAxes(this.document?.axes ?? [], this.protocols))
   /** The chart's metric as the sweep recorded it, with the server's summary or a summary of the first runs. */
   readonly recorded = $derived.by((): Measured => {
     const { summary, loadedDots: dots } = this
@@ -224,8 +211,8 @@ export class Result {
 
   /** The title and the unit of a column, which may be a metric that one of the sweep's protocols defines. */
   measureOf(name: string): Measure {
-    const measure = measureOf(name, this.protocol, this.compared)
-    const isBound = isOptimum(name) && this.summary?.has_approximate_optima
+    const measure = measureOf(name, this.names.measures)
+    const isBound = measure.is_optimum && this.summary?.has_approximate_optima
     return isBound ? { ...measure, title: `${measure.title} (at most)` } : measure
   }
 
@@ -242,14 +229,16 @@ export class Result {
   /** Fetches the sweep and connects to its progress socket. Retries later if the server does not answer. */
   private async load(): Promise<void> {
     try {
-      const [protocols, schema, job, document] = await Promise.all([
+      const [protocols, schema, job, document, names] = await Promise.all([
         api.serverProtocols(),
         api.schema('scenario'),
         sweepsApi.job(this.id),
         sweepsApi.document(this.id),
+        sweepsApi.names(this.id),
       ])
       if (this.closed) return
-      ;[this.protocols, this.schema, this.job] = [protocols, schema, job]
+      ;[this.protocols, this.schema, this.job, this.names] = [protocols, schema, job, names]
+      this.draft.titles = names.measures
       this.document = asSweep(document)
       this.draft.revise(this.document)
       void this.draft.load()

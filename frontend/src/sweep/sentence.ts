@@ -12,8 +12,8 @@ import type { CatalogueEntry } from '../wire/messages.gen'
 import type { Schema } from '../wire/schema'
 import { sizeOf } from './compositeAxes'
 import { isCalmStorm } from './conditions'
-import { asPercent, dimensionsOf, numberAt, withUnit } from './dimensions'
-import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
+import { asPercent, isShare } from './dimensions'
+import { formatNumber, labelOf, lengthOf, pathOf, pathsOf, plainAxes, valuesOf } from './document'
 import type { Axis, SweepDocument } from './document'
 import { failureAxisOf } from './failures/axis'
 import { isComposite, titleOfPath } from './fields'
@@ -107,6 +107,17 @@ function nounOf(path: string, { fields }: Names): string {
   return path.startsWith('events.') && !isCondition ? `an event’s ${inSentence(title)}` : inSentence(title)
 }
 
+/** Returns the values of an axis's first field as the form has them. The server names them once they have results. */
+export function enteredValues(axis: Axis, fields: readonly SweepField[]): string[] {
+  const first = plainAxes(axis)[0]!
+  const { unit, integer } = titleOfPath(first.path, fields)
+  return valuesOf(first).map((value, i) => {
+    if (typeof value !== 'number' || ('labels' in first && first.labels)) return labelOf(first, i)
+    const number = integer ? Math.round(value) : 'values' in first ? value : Number(value.toPrecision(4))
+    return isShare(first.path) ? asPercent(number) : `${formatNumber(number)} ${unit}`.trimEnd()
+  })
+}
+
 /** The values of a longer axis are only counted. */
 const MOST_READ = 200
 
@@ -115,19 +126,23 @@ function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
   const [path, n] = [pathOf(axis), lengthOf(axis)]
   const noun = nounOf(path, names)
   const isThing = isComposite(path) || path === 'protocol.name'
-  const first = n > MOST_READ ? [] : plainAxes(axis).slice(0, 1)
-  const [dim] = dimensionsOf(first, (own) => titleOfPath(own, names.fields))
-  if (dim && n === 1) {
-    if (path === 'topology.n') return `${withUnit(dim, 0)} nodes`
-    return isThing ? withUnit(dim, 0) : `${noun} ${withUnit(dim, 0)}`
+  const first = plainAxes(axis)[0]!
+  const [texts, values] = n > MOST_READ ? [[], []] : [enteredValues(axis, names.fields), valuesOf(first)]
+  if (n === 1) {
+    if (path === 'topology.n') return `${texts[0]} nodes`
+    return isThing ? texts[0]! : `${noun} ${texts[0]}`
   }
-  if (!dim?.numeric || isCompared || n < 2 || dim.values.length !== n) {
+  const isLabelled = 'labels' in first && Boolean(first.labels)
+  // Labels such as "9 neighbours" count something else than their field does.
+  const isCounted = isLabelled && texts.every((text) => /^[\d.]+ \p{Ll}{4,}$/u.test(text))
+  const isNumeric = values.every((value) => typeof value === 'number') && (!isLabelled || isCounted)
+  if (!isNumeric || isCompared || n < 2 || texts.length !== n) {
     if (path === 'topology.n') return plural(n, 'network size')
     return isThing ? plural(n, noun) : `${plural(n, 'value')} of ${noun}`
   }
-  const values = dim.values.map((_, at) => numberAt(dim, at))
-  const [low, high] = [Math.min(...values), Math.max(...values)].map((x) => withUnit(dim, values.indexOf(x)))
-  if (dim.isCounted) return `${low} to ${high} ${inSentence(dim.title)}`
+  const numbers = isCounted ? texts.map(Number.parseFloat) : values.map(Number)
+  const [low, high] = [Math.min(...numbers), Math.max(...numbers)].map((x) => texts[numbers.indexOf(x)]!)
+  if (isCounted) return `${Number.parseFloat(low!)} to ${high}`
   return path === 'topology.n' ? `${low} to ${high} nodes` : `${noun} from ${low} to ${high}`
 }
 

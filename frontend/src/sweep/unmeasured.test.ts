@@ -15,6 +15,7 @@ const series = {
   along: [],
   values: [],
   names: ['PSVR', 'Shen', 'FrozenTree'],
+  labels: ['PSVR', 'Shen', 'FrozenTree'],
 } as unknown as Dimension
 const axes = { x: null, series, facet: null }
 

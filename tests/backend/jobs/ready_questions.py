@@ -25,6 +25,7 @@ from engine.run.batch import columns
 from engine.run.setup.checks import checked
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps import load_sweep
+from engine.sweeps.chart_names import chart_names
 from engine.sweeps.decision.decide import decide
 from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.goal import load_goal
@@ -202,7 +203,12 @@ def simulate(document):
         goal = load_goal({direction: name, "choose": choose})
         with suppress(ScenarioError):  # the metric cannot compare these values
             decisions[name] = decide(sweep, goal, lambda _: [columns(rows)]).model_dump()
-    return {"rows": rows, "summary": summary, "decisions": decisions}
+    return {
+        "rows": rows,
+        "summary": summary,
+        "decisions": decisions,
+        "dims": chart_names(sweep).model_dump()["axes"],
+    }
 
 
 def automatic(document):

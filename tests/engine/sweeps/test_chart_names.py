@@ -85,7 +85,8 @@ def test_metrics_have_their_titles_and_a_protocols_own_metric_has_its_unit():
     others = ["mean.queue", *(f"delay_s.p{x}" for x in (50, 1, 12, 92, 99.9))]
     measures = measures_of(MetricNames({"spine": BUILT_IN["spine"], "mine": mine}), others)
     assert [measures[name].title.removesuffix(" of the time until delivery") for name in others] == [
-        "queue length", "median time until delivery", "1st percentile", "12th percentile", "92nd percentile", "99.9th percentile",
+        "queue length", "median time until delivery", "1st percentile", "12th percentile",
+        "92nd percentile", "99.9th percentile",
     ]  # fmt: skip
     assert measures["mean.queue"].unit == "packets"
     assert measures["travel.SUB.underlay"].title == "hops of SUB messages between routers"

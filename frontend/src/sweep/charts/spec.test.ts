@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SweepDots, SweepSpread } from '../../wire/messages.gen'
 import { measureOf } from '../measures'
-import type { Dimension } from '../dimensions'
+import { worded } from '../dimensionsFixture'
 import type { Cell, ChartKind, View } from '../results'
 import { histogram } from './distributions'
 import { axisTitle } from './rows'
@@ -28,7 +28,7 @@ const spread = (mean: number): SweepSpread => ({
 const cells: Cell[] = [0, 1].flatMap((si) =>
   [0, 1].map((xi) => ({ point: 2 * si + xi, xi, si, fi: 0, spread: spread(2 + si + xi), biased: false })),
 )
-const degree: Dimension = {
+const degree = worded({
   key: 'd',
   title: 'Degree',
   unit: 'links',
@@ -36,8 +36,8 @@ const degree: Dimension = {
   numeric: true,
   values: [8, 16],
   names: ['8', '16'],
-}
-const protocol: Dimension = {
+})
+const protocol = worded({
   key: 'p',
   title: 'Protocol',
   along: [],
@@ -45,7 +45,7 @@ const protocol: Dimension = {
   numeric: false,
   values: ['A', 'B'],
   names: ['A', 'B'],
-}
+})
 const dots: SweepDots = {
   run: [0, 1, 2, 3, 4, 5],
   point: [0, 0, 0, 1, 3, 9],
@@ -281,7 +281,12 @@ describe('rows of dots', () => {
   })
 
   it('name the parameter whose values they show', () => {
-    const x = { ...protocol, title: 'Shortcuts', names: ['on', 'off'] }
+    const x = {
+      ...protocol,
+      title: 'Shortcuts',
+      names: ['on', 'off'],
+      labels: ['shortcuts on', 'shortcuts off'],
+    }
     expect(specOf({ ...given, x, series: null }).rows[0]).toMatchObject({ group: 'Shortcuts', name: 'on' })
     expect(specOf({ ...given, x }).rows[0]).toMatchObject({ group: 'Shortcuts on', name: 'degree 8 links' })
   })

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { andList, capitalise } from '../../util/format'
   import type { SweepGoal } from '../../wire/messages.gen'
-  import type { Dimension } from '../dimensions'
+  import type { Choice } from './goal'
   import { measureOf, type Measure } from '../measures'
   import Phrase from '../panels/Phrase.svelte'
   import { boundText, choicesText, metricOf, objectiveText, withMetric } from './goal'
@@ -10,7 +10,7 @@
 
   interface Props {
     goal: SweepGoal
-    dims: readonly Dimension[]
+    dims: readonly Choice[]
     /** The metrics that the goal may use. */
     measures: readonly Measure[]
     /** Returns a value of a metric, with which a new bound starts. */

@@ -12,7 +12,7 @@ export function addGoal(draft: Draft): void {
   const delivers = protocol?.services.includes('publish') ?? false
   // The best delivery ratio would make the bound on delivery pointless.
   const metric = metrics.find((name) => name !== DELIVERY_RATIO) ?? 'bytes'
-  setGoal(draft, firstGoal(axes, compare, measureOf(totalOf(metric), protocol), delivers))
+  setGoal(draft, firstGoal(axes, compare, measureOf(totalOf(metric), draft.titles), delivers))
 }
 
 /** Changes the goal, whose metric comes first. The seeds rise to the number that it needs. */

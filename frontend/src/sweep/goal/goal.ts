@@ -41,8 +41,11 @@ export function firstBound({ name, better, unit, group }: Measure, typical?: num
   return boundOf(name, better === 'more', limit, group === 'Healing' ? USUAL_SHARE : null)
 }
 
+/** An axis among whose values a goal can choose. */
+export type Choice = Pick<Dimension, 'key' | 'title'> & { values: { length: number } }
+
 /** Words the choices, as in "4 protocols" or "4 protocols and 3 values of lease". */
-export function choicesText({ choose }: SweepGoal, dims: readonly Dimension[]): string {
+export function choicesText({ choose }: SweepGoal, dims: readonly Choice[]): string {
   const chosen = dims.filter(({ key }) => choose.includes(key))
   return andList(chosen.map((dim) => plural(dim.values.length, kinds(dim), kinds(dim)))) || 'nothing'
 }

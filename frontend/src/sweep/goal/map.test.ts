@@ -4,7 +4,7 @@ import type { Scenario } from '../../run/scenario'
 import { range } from '../../util/lists'
 import type { Decision, DecisionCell } from '../../wire/messages.gen'
 import { formatView, parseView } from '../chartUrl'
-import { dimensionsOf } from '../dimensions'
+import { dimensionsOf } from '../dimensionsFixture'
 import { asSweep, type Axis } from '../document'
 import { measureOf } from '../measures'
 import { chartsOf, defaultView, type Cell, type View } from '../results'
@@ -114,7 +114,7 @@ describe('the shown goal', () => {
   const METRICS = ['delivery_ratio', 'bytes']
   function page(fields: object, change: Partial<View> = {}) {
     const document = asSweep({ base: {}, axes: [LOSS, PROTOCOLS], ...fields })
-    const dims = dimensionsOf(document.axes, (title) => ({ title, unit: '' }))
+    const dims = dimensionsOf(document.axes)
     const first = defaultView(document, dims, METRICS)
     const view = { ...first, ...change }
     const reloaded = parseView(formatView(view, first, dims, null), first, dims, METRICS).view

@@ -3,7 +3,7 @@ import type { SweepGoal } from '../../wire/messages.gen'
 import type { Dimension } from '../dimensions'
 import { pathOf, pathsOf, type SweepDocument } from '../document'
 import { failureAxisOf } from '../failures/axis'
-import { isOptimum, type Measure } from '../measures'
+import { type Measure } from '../measures'
 import type { View } from '../results'
 import { metricOf, withMetric } from './goal'
 
@@ -39,7 +39,7 @@ export function shownGoal(
   const given = view.goal ?? document.goal
   if (given && (isMap || metricOf(given) === measure.name)) return { ...given, bounds: given.bounds ?? [] }
   // An optimum belongs to the network, so nobody wins it.
-  if (!isMap && isOptimum(measure.name)) return null
+  if (!isMap && measure.is_optimum) return null
   const axis = comparedAxis(document, dims, isMap)
   const choose = given?.choose ?? (axis && [axis.key])
   return choose ? withMetric({ bounds: [], choose }, measure) : null

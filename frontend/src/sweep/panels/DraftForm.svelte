@@ -5,13 +5,12 @@
   import { plural } from '../../util/format'
   import { submit } from '../../util/forms'
   import { SEED } from '../../util/numberRange'
-  import { dimensionsOf } from '../dimensions'
   import { isZip, pathOf, pathsOf } from '../document'
   import type { Axis } from '../document'
   import type { Draft } from '../draft.svelte'
   import { isOption, SEEDS, titleOfPath } from '../fields'
   import { axisOfOptions } from '../proposals'
-  import type { FormPart } from '../sentence'
+  import { enteredValues, type FormPart } from '../sentence'
   import AxisBox from './AxisBox.svelte'
   import Choices from './Choices.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
@@ -72,7 +71,7 @@
     {#if isZip(axis) && (!part || axis === own)}
       {const narrowed = $derived(draft.narrowed[pathOf(axis)])}
       {const whole = $derived(narrowed?.whole ?? axis)}
-      {const names = $derived(dimensionsOf([whole], titleOf)[0]?.names ?? [])}
+      {const names = $derived(enteredValues(whole, draft.fields))}
       <Choices
         choices={names.map((label, i) => ({ label, on: narrowed?.kept[i] ?? true }))}
         onchange={(ticked) => draft.narrow(whole, ticked)}

@@ -2,16 +2,22 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import Icon from '../../ui/Icon.svelte'
-  import { dimensionsOf } from '../dimensions'
+  import { lengthOf, pathOf } from '../document'
   import type { Draft } from '../draft.svelte'
   import { choosable } from '../draftGoal'
   import { titleOfPath } from '../fields'
   import { addGoal, setGoal } from '../goal/editing'
   import GoalSentence from '../goal/GoalSentence.svelte'
-  import { measuresOf, protocolsOnAxes } from '../measures'
+  import { measuresOf } from '../measures'
 
   let { draft }: { draft: Draft } = $props()
-  const { goal, axes, protocols } = $derived(draft)
+  const { goal, axes } = $derived(draft)
+  const dims = $derived(
+    axes.map((axis) => {
+      const key = pathOf(axis)
+      return { key, title: titleOfPath(key, draft.fields).title, values: { length: lengthOf(axis) } }
+    }),
+  )
   let root = $state<HTMLElement>()
 
   /** The button that was pressed is gone, so the first of the new buttons takes the focus. */
@@ -28,8 +34,8 @@
     {#if goal}
       <GoalSentence
         {goal}
-        dims={dimensionsOf(axes, (path) => titleOfPath(path, draft.fields), protocols)}
-        measures={measuresOf(draft.protocol, draft.measurable, protocolsOnAxes(axes, protocols))}
+        {dims}
+        measures={measuresOf(draft.protocol, draft.measurable, draft.titles)}
         onchange={(changed) => setGoal(draft, changed)}
       />
       <button class="icon" aria-label="Remove the goal" title="Remove the goal" onclick={toggle}>

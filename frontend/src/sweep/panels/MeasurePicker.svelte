@@ -4,7 +4,7 @@
   import { groupsOf } from '../../util/lists'
   import Icon from '../../ui/Icon.svelte'
   import type { Draft } from '../draft.svelte'
-  import { measureOf, measuresOf, protocolsOnAxes } from '../measures'
+  import { measureOf, measuresOf } from '../measures'
   import { byFamily } from '../stacks/families'
 
   interface Props {
@@ -17,18 +17,17 @@
   }
   let { draft, onchoose, chosen, recorded = [] }: Props = $props()
   let open = $state(false)
-  const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
-  const possible = $derived(measuresOf(draft.protocol, draft.measurable, compared).map(({ name }) => name))
+  const possible = $derived(measuresOf(draft.protocol, draft.measurable).map(({ name }) => name))
   const listed = $derived(
     byFamily(possible, draft.measured)
       .filter((name) => !recorded.includes(name))
-      .map((name) => measureOf(name, draft.protocol, compared)),
+      .map((name) => measureOf(name, draft.titles)),
   )
   const groups = $derived(
     [
       {
         title: 'Recorded, and drawn at once',
-        measures: recorded.map((name) => measureOf(name, draft.protocol, compared)),
+        measures: recorded.map((name) => measureOf(name, draft.titles)),
       },
       ...groupsOf(listed, ({ group }) => group).map((measures) => ({
         title: measures[0].group,
@@ -38,7 +37,7 @@
   )
   const glance = $derived.by(() => {
     const [first, ...others] = draft.measured
-    const title = measureOf(first ?? '', draft.protocol, compared).title
+    const title = measureOf(first ?? '', draft.titles).title
     return others.length ? `${title}, ${others.length} more` : title
   })
 </script>

@@ -1,6 +1,5 @@
 <!-- Shows the row of a ready question. Its button starts the sweep, or opens the sweep that has answered it. -->
 <script lang="ts">
-  import { run } from '../../run/run.svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import { sweepsApi } from '../api'
   import { runsOf } from '../document'
@@ -33,7 +32,7 @@
   // So does a question with two axes.
   const summary = $derived(
     answer && document.axes.length === 1 && !failureAxisOf(document)
-      ? sweepsApi.summary(answer).catch(() => null)
+      ? Promise.all([sweepsApi.summary(answer), sweepsApi.names(answer)]).catch(() => null)
       : null,
   )
   const untuned = $derived(untunedNote(document))
@@ -56,7 +55,7 @@
       <div class="details">
         <div class="figure">
           {#await summary then found}
-            {#if found}<CardChart chart={chartOf(document, found, run.protocol)} />
+            {#if found}<CardChart chart={chartOf(document, ...found)} />
             {:else}<QuestionPicture {illustration} />{/if}
           {/await}
         </div>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Draft } from '../draft.svelte'
   import type { SweepField } from '../fields'
-  import { DELIVERY_RATIO, measureOf, protocolsOnAxes } from '../measures'
+  import { DELIVERY_RATIO, measureOf } from '../measures'
   import { isOfFault, phrasesOf } from '../sentence'
   import type { FormPart } from '../sentence'
   import DraftForm from './DraftForm.svelte'
@@ -29,7 +29,7 @@
     seeds: { label: 'The seeds', width: 340 },
   }
   const phrases = $derived.by(() => {
-    const { document, protocol, protocols, fields, networks, axes, scenario } = draft
+    const { document, protocol, titles, fields, networks, scenario } = draft
     if (!document) return []
     const { name } = document.base.protocol
     return phrasesOf(document, {
@@ -37,7 +37,7 @@
       measure:
         (isMap ?? (draft.failureAxis && metric === DELIVERY_RATIO))
           ? 'deliveries lost'
-          : measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
+          : measureOf(metric, titles).title,
       fields,
       networks,
       schema: scenario.schema,

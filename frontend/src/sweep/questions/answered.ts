@@ -2,12 +2,11 @@
 import { capitalise, plural } from '../../util/format'
 import { sumBy } from '../../util/lists'
 import { inBrowser, readJson, saveText } from '../../util/storage'
-import type { Job, Protocol, SweepSummary } from '../../wire/messages.gen'
+import type { Job, SweepNames, SweepSummary } from '../../wire/messages.gen'
 import type { CardChart } from '../cards'
 import { canonicalJson } from '../compositeAxes'
-import { dimensionsOf, withUnit } from '../dimensions'
+import { withUnit } from '../dimensions'
 import type { SweepDocument } from '../document'
-import { titleOfPath } from '../fields'
 import { formatMeasure, measureOf } from '../measures'
 import { reachWords, standingsFor } from '../standing'
 
@@ -46,10 +45,10 @@ export function answerTo(document: SweepDocument, jobs: readonly Job[]): Job | u
 export function chartOf(
   document: SweepDocument,
   summary: SweepSummary,
-  protocol: Protocol | null,
+  { axes, measures }: SweepNames,
 ): CardChart {
-  const dim = dimensionsOf(document.axes, (path) => titleOfPath(path, []))[0]!
-  const measure = measureOf(document.metrics[0] ?? '', protocol)
+  const dim = axes[0]!
+  const measure = measureOf(document.metrics[0] ?? '', measures)
   const unhealed = sumBy(summary.points, ({ metrics }) => metrics[measure.name]?.unhealed ?? 0)
   const starred = summary.points
     .map((point) => ({ ...point, standings: standingsFor(point, measure.name) }))

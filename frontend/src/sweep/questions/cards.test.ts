@@ -4,6 +4,7 @@ import type { ScenarioEvent } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
 import type { Job, SweepSummary } from '../../wire/messages.gen'
 import { asSweep } from '../document'
+import { dimensionsOf } from '../dimensionsFixture'
 import { answerTo, chartOf, rememberSweep } from './answered'
 import { illustrationOf } from './illustration'
 
@@ -36,7 +37,9 @@ describe('the answer to a question', () => {
       { mean: 15, unhealed: 2 },
       { mean: null, unhealed: 6 },
     ].map((healed_s, point) => ({ point, metrics: { healed_s }, standings: {} }))
-    const { measure, series } = chartOf(HEALING, { points } as unknown as SweepSummary, null)
+    const dim = { ...dimensionsOf(HEALING.axes)[0]!, protocols: ['psvr', 'psvr2'] }
+    const names = { axes: [dim], measures: {} }
+    const { measure, series } = chartOf(HEALING, { points } as unknown as SweepSummary, names)
     expect(measure).toContain('without 8 runs that did not heal')
     expect(series).toMatchObject([
       { protocol: 'psvr', values: [15] },

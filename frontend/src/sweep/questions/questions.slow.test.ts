@@ -13,10 +13,9 @@ import type { Decision, Protocol, SweepSummary } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import type { Ranges } from '../automatic'
 import { canonicalJson } from '../compositeAxes'
-import { dimensionsOf } from '../dimensions'
+import type { Dimension } from '../dimensions'
 import { runsOf } from '../document'
 import type { ListAxis, SweepDocument } from '../document'
-import { fieldsToVary, titleOfPath } from '../fields'
 import { pageOf } from '../pageFixture'
 import { accountsQuestion } from './accounts'
 import { choiceQuestion } from './choice'
@@ -431,7 +430,12 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
   const cases = distinct(simulated, [600]).map(({ title, document }, i) => {
     return [title, LEVEL === 'complete' ? document : reduced(document), i] as const
   })
-  let results: { rows: Row[]; summary: SweepSummary; decisions: Record<string, Decision> }[] = []
+  let results: {
+    rows: Row[]
+    summary: SweepSummary
+    decisions: Record<string, Decision>
+    dims: Dimension[]
+  }[] = []
   beforeAll(() => {
     results = engine(
       'simulate',
@@ -440,11 +444,9 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
   }, 7_200_000)
 
   it.each(cases)('%s', (_, document, i) => {
-    const { rows, summary, decisions } = results[i]!
+    const { rows, summary, decisions, dims } = results[i]!
     expect(rows.flatMap(({ error }) => error ?? [])).toEqual([])
     const axis = document.axes[0] as ListAxis
-    const fields = fieldsToVary(document.base, schema, protocols)
-    const dims = dimensionsOf(document.axes, (path) => titleOfPath(path, fields))
     const { view, headline } = pageOf(document, dims, summary)
     const { name } = document
     const metric = /deliver/.test(name)

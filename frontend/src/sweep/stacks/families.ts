@@ -1,7 +1,7 @@
 /** Describes the families of metrics whose members add up to a total: misses by cause, and bytes by layer. */
 import { causeColor, layerColor, markOf } from '../../canvas/accountColors'
 import type { Token } from '../../canvas/theme'
-import { ACCOUNTS } from '../../wire/accounts.gen'
+import { STACKED } from '../../wire/measures.gen'
 
 export interface Part {
   metric: string
@@ -18,44 +18,28 @@ export interface Family {
   title: string
   total: string
   /** The metric of which the parts are shown as percentages, and its words. */
-  whole?: { metric: string; words: string }
+  whole: { metric: string; words: string } | null
   /** "Half of the *bytes* *went to* the ring." */
   noun: string
   verb: string
   parts: Part[]
 }
 
-export const FAMILIES: readonly Family[] = [
-  {
-    name: 'missed_by',
-    title: 'missed deliveries by cause',
-    total: 'missed',
-    whole: { metric: 'expected', words: 'all expected deliveries' },
-    noun: 'misses',
-    verb: 'stopped at',
-    parts: Object.entries(ACCOUNTS.causes).map(([name, { title, obstacle }]) => ({
-      metric: `missed_by.${name}`,
+/** The engine's families, with the colours and marks of their parts. */
+export const FAMILIES: readonly Family[] = Object.entries(STACKED).map(
+  ([name, { parts, whole, ...words }]) => ({
+    ...words,
+    name,
+    whole: whole && { metric: whole[0], words: whole[1] },
+    parts: Object.entries<readonly [string, string]>(parts).map(([member, [title, phrase]]) => ({
+      metric: `${name}.${member}`,
       title,
-      phrase: obstacle,
-      color: causeColor(name),
-      mark: markOf(name),
+      phrase,
+      color: (name === 'missed_by' ? causeColor : layerColor)(member),
+      mark: markOf(member),
     })),
-  },
-  {
-    name: 'bytes_for',
-    title: 'bytes sent by layer',
-    total: 'bytes',
-    noun: 'bytes',
-    verb: 'went to',
-    parts: Object.entries(ACCOUNTS.layers).map(([name, title]) => ({
-      metric: `bytes_for.${name}`,
-      title,
-      phrase: `“${title}”`,
-      color: layerColor(name),
-      mark: markOf(name),
-    })),
-  },
-]
+  }),
+)
 
 export const familyNamed = (name = ''): Family | undefined => FAMILIES.find((family) => family.name === name)
 

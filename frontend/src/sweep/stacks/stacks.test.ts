@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SweepSummary } from '../../wire/messages.gen'
 import { formatView, parseView } from '../chartUrl'
-import { dimensionsOf } from '../dimensions'
+import { dimensionsOf } from '../dimensionsFixture'
 import { asSweep } from '../document'
 import { measureOf } from '../measures'
 import { defaultView } from '../results'
@@ -29,7 +29,7 @@ function chartOf(axes: { path: string; values: unknown[]; labels?: string[] }[],
   const base = { topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' } }
   const compare = axes.includes(PROTOCOLS) ? { compare: 'protocol' } : {}
   const document = asSweep({ base, axes, ...compare, metrics: ['missed_by', 'bytes_for'] })
-  const dims = dimensionsOf(document.axes, (path) => ({ title: path.replace('radio.', ''), unit: '' }))
+  const dims = dimensionsOf(document.axes, (path) => path.replace('radio.', ''))
   const points = means.map((own, point) => ({
     point,
     values: Object.fromEntries(
