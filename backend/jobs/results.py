@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from backend.errors import Refusal
+from backend.errors import Problem, Refusal
 from backend.jobs import folders
 from backend.jobs.earlier import (
     current_summary,
@@ -267,7 +267,21 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         worst_why=row["worst_why"],
         automatic=json.loads(row["automatic"] or "{}"),
         document=public_scenario(document_of_row(row["engine"], document, row["automatic"])),
+        no_replay=_plugin_problem(sweep, name),
     )
+
+
+def _plugin_problem(sweep: Sweep, name: str) -> Problem | None:
+    """Return why this server lacks the protocol that a sweep has used, or None. Stored code is never executed."""
+    try:
+        sweep.check_plugins([name])
+    except ScenarioError as error:
+        allowed = (
+            "the plug-in as it was swept: restart the server with --plugin FILE.py, or call ringcast.register before "
+            f"show(), and reload this page. read_sweep(…).plugins has the stored source of {name}"
+        )
+        return Problem(**error.as_dict() | {"allowed": allowed})
+    return None
 
 
 def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:

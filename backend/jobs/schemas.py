@@ -6,6 +6,7 @@ from pydantic import BaseModel, Field
 
 from backend.catalogue.networks import NetworkFacts
 from backend.catalogue.run_problems import WarningDetail
+from backend.errors import Problem
 from engine import ENGINE_VERSION
 from engine.documents.field_types import if_set
 from engine.run.measure.reach import Standing
@@ -296,6 +297,9 @@ class SweepRun(BaseModel):
         json_schema_extra={"x-optional": True},
     )
     document: dict[str, Any] = Field(description="a scenario document, to make a session from")
+    no_replay: Problem | None = if_set(
+        "why a session would not repeat this run: its plug-in is missing or differs"
+    )
 
 
 class SweepPicture(BaseModel):

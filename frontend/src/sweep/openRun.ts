@@ -60,6 +60,7 @@ export function wordsOf({ runSession, recorded: { measure }, dims, job, maps }: 
 /** Opens the chosen run at the moment that is shown. With `explains`, it opens *Why?* for the moment's publication. */
 export function openRun(result: Result, run: SweepRun, explains = false): Promise<void> {
   void result.select(run.run)
+  if (run.no_replay) return Promise.resolve()
   const { sweep } = sweepPage
   return result.attempt(async () => {
     await result.runSession.settled

@@ -29,14 +29,14 @@
 
   $effect(() => {
     void tries
-    return run && isCurrent && !run.error ? runSession.show(run, metric) : undefined
+    return run && isCurrent && !run.error && !run.no_replay ? runSession.show(run, metric) : undefined
   })
 
   const problem = $derived.by(() => {
     const link = replay?.run.link
     return link?.state === 'closed'
       ? { path: '', value: '', allowed: '', message: link.message }
-      : runSession.problem
+      : (run?.no_replay ?? runSession.problem)
   })
   const hasStage = $derived(!run?.error && !problem)
 
@@ -73,7 +73,11 @@
       <h2 data-testid="sweep-run" data-run={run.run} data-seed={run.seed} data-digest={run.digest}>
         {withoutBreaks(sentence).replace(/(?<=\d) s\b/g, '\u00a0s')}
       </h2>
-      <button class="outline" disabled={opening.busy} onclick={() => void openRun(result, run)}>
+      <button
+        class="outline"
+        disabled={opening.busy || !!run.no_replay}
+        onclick={() => void openRun(result, run)}
+      >
         <Icon name="fit" small />Open in Play
       </button>
       <p class="who" data-testid="run-detail">
@@ -93,7 +97,8 @@
       {#if problem}
         <div class="stack" data-testid="run-problem">
           <p>
-            This run cannot be replayed now. <button class="link" onclick={() => tries++}>Try again</button>
+            This run cannot be replayed now.
+            {#if !run.no_replay}<button class="link" onclick={() => tries++}>Try again</button>{/if}
           </p>
           <ErrorMessage {problem} />
         </div>

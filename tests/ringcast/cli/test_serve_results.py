@@ -1,0 +1,56 @@
+"""Tests `ringcast serve --results` with result folders of an earlier release."""
+
+import os
+import shutil
+import subprocess
+import sys
+
+import httpx2
+import pytest
+
+from ringcast.cli import main
+from tests.released.support import HERE
+
+RELEASED = HERE / "3.0.0"
+
+
+def contents(folder):
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+@pytest.mark.slow
+def test_a_folder_is_shown_unchanged_and_a_reload_shows_what_it_holds_then(tmp_path):
+    folder, temporary = shutil.copytree(RELEASED / "goal-sweep", tmp_path / "out"), tmp_path / "tmp"
+    temporary.mkdir()
+    before, env = contents(folder), os.environ | {"TMPDIR": str(temporary), "RINGCAST_PROCESSES": "0"}
+    command = [sys.executable, "-m", "ringcast", "serve", "--port", "0", "--results", folder]
+    with (
+        subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as server,
+        httpx2.Client(trust_env=False, follow_redirects=True, timeout=60) as client,
+    ):
+        try:
+            _, url = (server.stdout.readline().split()[-1] for _ in range(2))
+            assert url.startswith("http://127.0.0.1:")
+            page = str(client.get(url).url)
+            api = page.replace("/sweep/", "/api/sweeps/")
+            assert client.get(f"{api}/decision").json()["is_final"]
+            assert client.get(f"{api}/runs/0").json().get("no_replay") is None
+            assert client.delete(api).status_code == 403
+            assert (str(client.get(page).url), contents(folder)) == (page, before)
+
+            shutil.rmtree(folder)
+            shutil.copytree(RELEASED / "plugin-sweep", folder)
+            later = str(client.get(page).url).replace("/sweep/", "/api/sweeps/")
+            problem = client.get(f"{later}/runs/0").json()["no_replay"]
+            assert "is not loaded" in problem["message"]
+            assert "--plugin" in problem["allowed"]
+            assert client.get(api).status_code == 404
+        finally:
+            server.terminate()
+    assert list(temporary.iterdir()) == []
+
+
+@pytest.mark.parametrize(("name", "problem"), [("missing", "no such folder"), (".", "sweep.json")])
+def test_a_path_without_a_sweep_is_refused(tmp_path, capsys, name, problem):
+    assert main(["serve", "--results", str(tmp_path / name)]) == 2
+    assert problem in capsys.readouterr().err
