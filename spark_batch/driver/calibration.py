@@ -65,10 +65,13 @@ def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
     Short sweeps get smaller chunks, so that all of Spark's task slots have work.
     """
     size_by_time = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
+    small = max(1, round(FIRST_CHUNK_S / run_s))
     # This size gives each slot four chunks; the double negation rounds the division up.
     size_by_slots = -(-sweep.runs // (4 * slots))
     # But each chunk is a Spark job, which is not worth starting for less than the work of a first chunk.
-    size_by_slots = max(size_by_slots, first_size := max(1, round(FIRST_CHUNK_S / run_s)))
-    size = max(1, min(size_by_time, size_by_slots, -(-sweep.runs // slots)))
+    if size_by_slots < small:
+        size = min(size_by_time, small, -(-sweep.runs // slots))
+        return Plan.of(sweep.runs, size, size, 1)
+    size = max(1, min(size_by_time, size_by_slots))
     # Each slot also gets two small chunks of about FIRST_CHUNK_S, which deliver the first results early.
-    return Plan.of(sweep.runs, size, min(size, first_size), min(2 * slots, -(-sweep.runs // size)))
+    return Plan.of(sweep.runs, size, min(size, small), 2 * slots)

@@ -47,6 +47,11 @@ def test_the_run_time_estimate_ignores_the_code_loading_time_of_the_first_run(
     assert (behind - first) * found.mean == pytest.approx(calibration.CHUNK_S)
 
 
+@pytest.mark.parametrize(("run_s", "chunks"), [(0.001, 2), (0.02, 5), (0.05, 12), (60.0, 48)])
+def test_48_runs_keep_two_slots_busy_without_a_spark_job_for_every_few_milliseconds(run_s, chunks):
+    assert calibration.plan_for(sweep(), run_s, 2).chunks == chunks
+
+
 def test_estimating_the_run_time_simulates_a_long_run_only_once_or_twice(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
