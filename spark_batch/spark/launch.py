@@ -20,6 +20,8 @@ from spark_batch.spark.errors import without_tokens
 from spark_batch.spark.java import java_home, java_options, locale_variables
 from spark_batch.spark.masters import is_local, is_on_this_machine
 
+type Started = SparkSession | SparkContext
+
 MAX_TRIES = 3
 """The number of attempts for a task whose worker dies."""
 DEFAULTS = {
@@ -76,8 +78,8 @@ def set_environment(master: str) -> None:
         os.environ.setdefault("SPARK_LOCAL_IP", "127.0.0.1")
 
 
-def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
-    """Start a new Java process with Spark, and return its session."""
+def start_own(master: str, conf: Mapping[str, str]) -> Started:
+    """Start a new Java process with Spark, and return its context, or its session if that uses Spark Connect."""
     for name in CONNECT_SWITCHES:  # the master decides, and this process is ours
         os.environ.pop(name, None)
     # A local master does not retry failed tasks, unless its URL has the form local[THREADS,ATTEMPTS].
@@ -101,7 +103,7 @@ def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
     return _start(master, settings | dict(conf), defaults, python)
 
 
-def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
+def start_submitted(master: str, conf: Mapping[str, str]) -> Started:
     """Start Spark in the Java that `spark-submit` has started. Raises: ScenarioError"""
     if too_late_settings := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
         allowed = "this setting as an option of spark-submit, before the script"
@@ -110,10 +112,8 @@ def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
     return _start(master, conf, {"spark.log.level": "ERROR"}, python)
 
 
-def _start(
-    master: str, settings: Mapping[str, str], defaults: Mapping[str, str], python: str
-) -> SparkSession:
-    """Create the Spark session.
+def _start(master: str, settings: Mapping[str, str], defaults: Mapping[str, str], python: str) -> Started:
+    """Create the Spark context, or the session if the settings mention Spark Connect.
 
     `settings` override the configuration that Java was given. `defaults`, and `python` as the workers' interpreter, apply
     only where nothing is configured.
@@ -125,7 +125,14 @@ def _start(
     os.environ["PYSPARK_PYTHON"] = (
         conf.get("spark.pyspark.python") or os.environ.get("PYSPARK_PYTHON") or python
     )
-    return create(conf, master)
+    if (
+        conf.contains("spark.remote")
+        or conf.contains("spark.api.mode")
+        or os.environ.keys() & CONNECT_SWITCHES
+    ):
+        return create(conf, master)
+    protect(conf, master)
+    return SparkContext.getOrCreate(conf)
 
 
 def create(conf: Any, master: str) -> SparkSession:

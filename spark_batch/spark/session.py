@@ -17,7 +17,7 @@ from contextlib import suppress
 from typing import Any, TypeVar
 
 lazy import pyspark
-lazy from pyspark import InheritableThread
+lazy from pyspark import InheritableThread, SparkContext
 lazy from pyspark.sql import SparkSession
 lazy from pyspark.sql.functions import udf
 
@@ -83,13 +83,24 @@ class Session:
     """
 
     def __init__(
-        self, spark: SparkSession, master: str, *, borrowed: bool = False, submitted: bool = False
+        self, spark: launch.Started, master: str, *, borrowed: bool = False, submitted: bool = False
     ) -> None:
-        self.spark, self.master = spark, without_tokens(master)
+        self._started, self.master = spark, without_tokens(master)
         self.connect = _is_connect(spark)
         self.local = is_local(master) and not (borrowed or submitted or self.connect)
         self.configurable = not borrowed
         self._slots, self._counted_at = 0, -math.inf
+
+    @property
+    def spark(self) -> SparkSession:
+        """The SparkSession. A bare context gets it only now, because it costs over a second and few sweeps need it."""
+        if isinstance(self._started, SparkContext):
+            self._started = SparkSession.builder.getOrCreate()
+        return self._started
+
+    @property
+    def _context(self) -> SparkContext:
+        return started if isinstance(started := self._started, SparkContext) else started.sparkContext
 
     @property
     def slots(self) -> int:
@@ -113,9 +124,9 @@ class Session:
             splits = re.search(r"splits=(\d+)", plan)
             slots = int(splits[1]) if splits else 1
         elif is_local(self.master):
-            slots = self._slots or int(self.spark.sparkContext.defaultParallelism)
+            slots = self._slots or int(self._context.defaultParallelism)
         else:  # defaultParallelism is 2 without any executor
-            context = self.spark.sparkContext._jsc.sc()
+            context = self._context._jsc.sc()
             slots = context.maxNumConcurrentTasks(context.resourceProfileManager().defaultResourceProfile())
         self._slots, self._counted_at = slots, time.monotonic()
         return slots
@@ -132,7 +143,7 @@ class Session:
                 return action()
             finally:
                 self.spark.removeTag(tag)
-        context = self.spark.sparkContext
+        context = self._context
         if self.configurable:
             context.setLocalProperty("spark.scheduler.pool", f"{tag} {pool}".strip())
         context.setJobGroup(tag, title or tag, interruptOnCancel=True)
@@ -149,7 +160,7 @@ class Session:
         Only Spark Connect needs a query for this. An RDD saves Java from loading Spark SQL and from planning.
         """
         if not self.connect:
-            return self.spark.sparkContext.parallelize(range(count), count).map(task).collect()
+            return self._context.parallelize(range(count), count).map(task).collect()
         results = self.spark.range(0, count, 1, count).select(udf(task, "binary", useArrow=False)("id"))
         return [bytes(row[0]) for row in results.collect()]
 
@@ -158,13 +169,13 @@ class Session:
         if self.connect:
             self.spark.interruptTag(tag)
         else:
-            self.spark.sparkContext.cancelJobsWithTag(tag)
+            self._context.cancelJobsWithTag(tag)
 
     def failed_hosts(self, tag: str) -> set[str]:
         """The hosts on which tasks under this tag have failed, as far as Spark tells. A Connect server does not."""
         hosts = set()
         with suppress(Exception):  # these are Spark's internals
-            context = self.spark.sparkContext
+            context = self._context
             tracker, java_context = context.statusTracker(), context._jsc.sc()
             # Spark updates its status asynchronously, so wait until it has processed all events.
             java_context.listenerBus().waitUntilEmpty()
@@ -199,13 +210,13 @@ class Session:
     @property
     def is_stopped(self) -> bool:
         """Whether somebody has stopped Spark."""
-        return _is_stopped(self.spark)
+        return _is_stopped(self._started)
 
     def has_died(self) -> bool:
         """Whether the Java process of this session has ended, so that the session can run nothing any more."""
         if self.connect:
             return False  # the Java process belongs to the Connect server
-        java = getattr(self.spark.sparkContext._gateway, "proc", None)
+        java = getattr(self._context._gateway, "proc", None)
         # PySpark did not start this Java process, as under spark-submit, and so cannot watch it.
         if java is None:
             return False
@@ -218,11 +229,11 @@ class Session:
         with suppress(Exception):  # it may have ended already
             # Hide PySpark's accumulator server from `stop`, because that server takes up to a second to notice it.
             if exiting and self.local:
-                vars(self.spark.sparkContext)["_accumulatorServer"] = None
-            self.spark.stop()
+                vars(self._context)["_accumulatorServer"] = None
+            self._started.stop()
 
 
-def check_version(spark: SparkSession | None = None) -> None:
+def check_version(spark: launch.Started | None = None) -> None:
     """Raise ScenarioError if PySpark or the session's Spark is too old. `spark-submit` and notebooks bring their own."""
     for name, version in (("PySpark", pyspark.__version__), ("Spark", spark.version if spark else "")):
         if (major := re.match(r"[0-9]+", version)) and int(major[0]) < MIN_SPARK:
@@ -245,15 +256,17 @@ def borrow(spark: SparkSession) -> Session:
     return Session(spark, "sc://" if _is_connect(spark) else str(spark.sparkContext.master), borrowed=True)
 
 
-def _is_connect(spark: SparkSession) -> bool:
+def _is_connect(spark: launch.Started) -> bool:
     return type(spark).__module__.startswith("pyspark.sql.connect")
 
 
 def _is_stopped(spark: Any) -> bool:
-    return bool(spark.is_stopped) if _is_connect(spark) else spark.sparkContext._jsc is None
+    return (
+        bool(spark.is_stopped) if _is_connect(spark) else getattr(spark, "sparkContext", spark)._jsc is None
+    )
 
 
-def _launcher(master: str, *, submitted: bool) -> Callable[[str, Mapping[str, str]], SparkSession]:
+def _launcher(master: str, *, submitted: bool) -> Callable[[str, Mapping[str, str]], launch.Started]:
     """Return the function that starts a session on this master, and prepare the environment for it."""
     if master.startswith("sc://"):
         return launch.start_connect
@@ -268,7 +281,7 @@ def connect(
     conf: Mapping[str, str] | None = None,
     on_wait: Callable[[str], None] = lambda state: None,
     *,
-    _start: Callable[[str, Mapping[str, str]], SparkSession] | None = None,
+    _start: Callable[[str, Mapping[str, str]], launch.Started] | None = None,
 ) -> Session:
     """Start a Spark session on this master and return it. It may have no executor yet.
 
@@ -296,8 +309,9 @@ def connect(
 
     def start() -> None:
         try:
-            session = Session(start_spark(master, conf or {}), master, submitted=bool(submitted_master))
-            check_version(session.spark)  # a Connect server's first answer
+            started = start_spark(master, conf or {})
+            session = Session(started, master, submitted=bool(submitted_master))
+            check_version(started)  # a Connect server's first answer
             session.count_slots()
             sessions.append(session)
         except BaseException as error:
