@@ -47,7 +47,8 @@ const textsOf = ({ chart, metric, x, series, facet, logX, logY, dots }: View): R
 })
 
 /** Returns the index of the value with this name, or else of the only value with this protocol, or else -1. */
-function indexOfName({ values, protocols = [] }: Dimension, name: string): number {
+function indexOfName(dim: Dimension, name: string): number {
+  const [values, protocols] = [dim.values, dim.protocols ?? []]
   const at = values.findIndex((value) => valueKey(value) === name)
   return at < 0 && protocols.indexOf(name) === protocols.lastIndexOf(name) ? protocols.indexOf(name) : at
 }

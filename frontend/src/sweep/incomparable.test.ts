@@ -20,7 +20,7 @@ const always = (mean: number) => ({ n: SEEDS, mean, min: mean, max: mean, ci95_l
 const paired = {
   points: [0, 0, 2, 1].map((share) => ({ spread: always(share), difference: always(share && 2) })),
   dots: { of: 32 },
-} as SweepRelative
+} as unknown as SweepRelative
 
 interface Case {
   view: Partial<View>

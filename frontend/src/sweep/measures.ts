@@ -92,7 +92,8 @@ export function measureOf(name: string, titles: Titles = {}): Measure {
       says: '',
       help: `${member.slice(1)} % of a run's deliveries take at most this long.`,
     }),
-    ...entryOf(name, titles, BUILT_IN),
+    // The server leaves out a field instead of sending null.
+    ...(entryOf(name, titles, BUILT_IN) as Partial<Measure> | undefined),
   }
 }
 

@@ -22,6 +22,7 @@ import { asSweep } from './document'
 import type { SweepDocument } from './document'
 import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
+import { fieldsToVary } from './fields'
 import type { Progress } from './finding'
 import { cellAt, withStarsOf } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
@@ -105,6 +106,9 @@ export class Result {
   readonly paper = $derived(PAPER_CARDS.find(({ sweep }) => sweep === this.document?.name))
   readonly protocol = $derived(
     this.protocols.find((p) => p.name === this.document?.base.protocol.name) ?? null,
+  )
+  readonly fields = $derived(
+    this.document && this.schema ? fieldsToVary(this.document.base, this.schema, this.protocols) : [],
   )
   readonly dims = $derived(this.names.axes)
   readonly metrics = $derived.by(() => {

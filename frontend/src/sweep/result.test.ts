@@ -4,6 +4,7 @@ import { sweepPage } from '../state/sweepPage.svelte'
 import { api } from '../wire/api'
 import { CLOSE } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { dimensionsOf } from './dimensionsFixture'
 import { parseGoal } from './goal/goalUrl'
 import { Result } from './result.svelte.js'
 
@@ -36,6 +37,7 @@ async function opened(sockets = vi.fn<() => void>(), ownGoal?: object): Promise<
   for (const name of ['serverProtocols', 'networks'] as const) vi.spyOn(api, name).mockResolvedValue([])
   vi.spyOn(api, 'schema').mockResolvedValue({})
   vi.spyOn(sweepsApi, 'document').mockResolvedValue({ ...DOCUMENT, goal: ownGoal })
+  vi.spyOn(sweepsApi, 'names').mockResolvedValue({ axes: dimensionsOf(DOCUMENT.axes), measures: {} })
   vi.spyOn(sweepsApi, 'summary').mockResolvedValue({ points: [] } as never)
   const result = new Result('a')
   await vi.advanceTimersByTimeAsync(60_000)
