@@ -50,7 +50,6 @@ OLD_DEFINITIONS = WRONG_RATIOS | {
     "2.7.0": "compare these metrics: missed_while_healing, delivery_while_healing.",
 }
 """The versions whose server's sweep has a metric with an old definition, with a part of the warning."""
-OF_REACH = "look better than they are"
 """A part of the warning that a compared value reaches fewer subscribers, which is true of several released sweeps."""
 
 

@@ -21,7 +21,6 @@ from engine.sweeps.metrics import is_removed
 from ringcast import read_sweep, register
 from tests.released.support import (
     HERE,
-    OF_REACH,
     OLD_DEFINITIONS,
     SLOW_SERVERS,
     WRONG_RATIOS,
@@ -32,8 +31,6 @@ from tests.released.support import (
     within,
     without,
 )
-
-pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
 ONLY_PICKLED = (
@@ -117,7 +114,7 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
     for source in paths:
         with pytest.warns(UserWarning, match="sweep") as caught:
             read_sweep(source)
-        *unfinished, ratio = (str(x.message) for x in caught if OF_REACH not in str(x.message))
+        *unfinished, ratio = (str(x.message) for x in caught)
         assert re.search(f"{fault_of(path)}.*delivery_ratio", ratio)
         assert ["is unfinished" in text for text in unfinished] == [True] * (
             path.is_dir() and not (path / "_done").exists()

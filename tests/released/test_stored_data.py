@@ -25,7 +25,6 @@ from tests.released.support import (
     CORRECTED,
     HERE,
     MODEL_CORRECTIONS,
-    OF_REACH,
     OLD_DEFINITIONS,
     SELECTS_LINKS,
     SLOW_SERVERS,
@@ -51,7 +50,6 @@ from tests.released.support import (
     within,
 )
 
-pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 RELAPSED_START_UPS = {("2.4.0", "battery"): 2.5, ("2.6.0", "migration"): 1.2}
 """The scenarios whose start-up included relapses, with the right seconds. See corrected/README.md."""
 

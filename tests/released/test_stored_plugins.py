@@ -17,14 +17,14 @@ from engine.scenario.earlier.stored_runs import document_of_row
 from engine.sweeps import Folder, load_sweep
 from ringcast import read_sweep
 from spark_batch.executor.play import Player
-from tests.released.support import HERE, OF_REACH, each, each_version, frozen
+from tests.released.support import HERE, each, each_version, frozen
 from tests.released.withdrawn import WITHDRAWN_WARNINGS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
 
 def test_asking_for_trust_in_a_pickled_class_names_the_python_that_stored_it(own_registry):
-    with pytest.warns(UserWarning, match=f"{OF_REACH}|old definition"):
+    with pytest.warns(UserWarning, match="old definition"):
         results = read_sweep(HERE / "2.4.0" / "script-sweep")
     with pytest.raises(ringcast.ScenarioError, match=r"ran under Python 3\.11.*trust_plugins=True"):
         results.reproduce(0)
@@ -33,10 +33,8 @@ def test_asking_for_trust_in_a_pickled_class_names_the_python_that_stored_it(own
 @pytest.mark.slow
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": f"{OF_REACH}|of 4 runs"}.get(
-        version
-    )
-    with pytest.warns(UserWarning, match=f"{warning}|old definition") if warning else nullcontext():
+    is_old = version in ("2.4.0", "2.5.0", "2.7.0")
+    with pytest.warns(UserWarning, match="old definition") if is_old else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
     with warnings.catch_warnings():
         if version in ("2.5.0", "2.7.0"):  # their runs have warnings, whose kinds the next test compares

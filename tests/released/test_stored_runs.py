@@ -23,6 +23,7 @@ from tests.released.support import (
     each,
     frozen,
     get,
+    plugin_files,
     plugin_flags,
     register_plugins,
     right_digest,
@@ -158,7 +159,9 @@ def test_a_sweep_file_with_signals_at_an_unknown_power_is_refused():
 
 @each_file("sweep-files/*.json", omit=["commands"])
 def test_a_sweep_file_gets_an_estimate_from_a_dry_run(ringcast, files_of, version, file):
-    assert ringcast("sweep", file, "--dry-run", *plugin_flags(files_of(version))).strip()
+    used = [x.stem for x in plugin_files(files_of(version)) if f'"{x.stem}"' in file.read_text("utf-8")]
+    flags = [flag for name in used for flag in plugin_flags(files_of(version), name)]
+    assert ringcast("sweep", file, "--dry-run", *flags).strip()
 
 
 @each("sessions.json", only="3.*", fast="")

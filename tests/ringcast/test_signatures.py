@@ -20,8 +20,10 @@ from engine.commands.command import Command
 from engine.interpreted.port import Port
 from engine.radios.radio import Radio
 from engine.run.report import run_report
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import Scenario, load_scenario
+from engine.sweeps.document import SweepDocument
 from ringcast import declare
+from ringcast.inputs.input_options import OPTIONS
 
 pytestmark = pytest.mark.slow
 
@@ -90,6 +92,20 @@ def test_every_reachable_function_and_class_has_a_signature_and_a_help_text(reac
             inspect.signature(x)
         if "." not in x.__qualname__:  # the help for a class includes its methods
             assert x.__name__ in pydoc.render_doc(x, renderer=pydoc.plaintext)
+
+
+def test_every_public_function_has_type_hints_and_the_keywords_are_the_fields_of_the_documents():
+    exported = [getattr(module, name) for module in (ringcast, declare) for name in module.__all__]
+    members = [function_of(x) for cls in exported if inspect.isclass(cls) for x in vars(cls).values()]
+    hints = {x: typing.get_type_hints(x) for x in exported + members if inspect.isfunction(x) and is_ours(x)}
+
+    def keywords(function):
+        (fields,) = typing.get_args(hints[function]["fields"])
+        return set(typing.get_type_hints(fields))
+
+    assert keywords(ringcast.run) == {*Scenario.model_fields, *OPTIONS}
+    for function in (ringcast.sweep, ringcast.sweep_deliveries, ringcast.sweep_nodes):
+        assert keywords(function) == SweepDocument.model_fields.keys() - {"plugins", "shared_with"}
 
 
 def test_cloudpickle_sends_every_reachable_class_and_exported_function_by_its_name(reachable):

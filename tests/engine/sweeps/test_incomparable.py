@@ -18,7 +18,7 @@ from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.incomparable import incomparable_points, incomparable_warnings
 from engine.sweeps.rows import row_columns
-from ringcast._sweep_rows import read_rows
+from ringcast._sweep_rows import all_warnings, read_rows
 
 BASE = {
     "version": 1,
@@ -235,10 +235,11 @@ def test_a_sweep_of_format_6_gets_the_rule_and_the_total_energy(tmp_path):
     assert [point["metrics"]["total_energy_j"]["mean"] for point in summary["points"]] == [101, 6]
     assert [x["mean"] for x in summary["differences"] if x["metric"] == "total_energy_j"] == [-95]
     assert results.dots(tmp_path, "old", "total_energy_j", 10).value == [101, 6]
-    with pytest.warns(
-        UserWarning, match="cannot be compared by energy_j, because listening.* Use total_energy_j"
-    ):
-        assert read_rows(folder)[1]["total_energy_j"].to_pylist() == [101, 6]
+    stored, rows = read_rows(folder)
+    assert rows["total_energy_j"].to_pylist() == [101, 6]
+    (warning,) = all_warnings(stored, rows)
+    assert "cannot be compared by energy_j, because listening" in warning
+    assert "Use total_energy_j" in warning
 
 
 @pytest.mark.parametrize(("third", "is_ranked"), [(LORA, False), (ASLEEP, True)])

@@ -101,7 +101,7 @@ def test_a_zipped_field_can_be_a_multiple_of_the_first_field():
     ("axis", "words"),
     [
         ({"path": "radio.loss", "times": 2}, r"axes\[0\].times.*nothing to multiply"),
-        ({"zip": [{"path": "radio.loss", "values": [0], "times": 2}]}, "only `path` and `times`"),
+        ({"zip": [{"path": "radio.loss", "values": [0], "times": 2}]}, "`name` and `times`"),
         ({"zip": [{"path": "name", "values": ["a"]}, {"path": "radio.loss", "times": 2}]}, "name cannot be"),
         (
             {"zip": [{"path": "warmup_s", "values": [10, 11]}, {"path": "topology.n", "times": 1.5}]},

@@ -66,7 +66,7 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         said.append([str(w.message) for w in caught if w.filename == __file__])
     failed, warned, cheap = said[0]
     assert cheap.startswith("cut reaches 33 % of all subscribers, against 100 %; its costs and times look")
-    assert said[1] == said[0]
+    assert said[1] == [failed]
     assert failed.startswith("2 of 6 runs failed")
     assert failed.endswith(f"Run 4: {error}")
     assert warned == f"2 of 6 runs have a warning, at 1 of 3 points (cut). Run 2: {warning}"
@@ -94,8 +94,9 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         False,
     ]
     assert pq.read_table(out.path / "summary.parquet")["reach"].to_pylist() == [1, 1 / 3, None]
-    with pytest.warns(UserWarning, match="2 of 6 runs|cut reaches"):
+    with pytest.warns(UserWarning, match="2 of 6 runs failed"):
         read = ringcast.read_sweep(out.path)
+    assert read.warnings == [failed, warned, cheap]
     assert read.summary["reach"].fillna(-1).tolist() == [1, 1 / 3, -1]
     assert read.differences[["reach_a", "reach_b"]].to_numpy().tolist() == [[1, 1 / 3]]
 

@@ -1,0 +1,64 @@
+"""Tests that no command ignores its --plugin, and that the advice on an unknown protocol fits the interface."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+import ringcast
+from engine.protocols.psvr import PSVR
+from engine.registry import check_used
+from ringcast.cli import main
+from tests.engine.plugins.support import GRID, written
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+
+
+@pytest.mark.parametrize(
+    ("words", "remedy"),
+    [
+        ("run grid.json", "--protocol my-flood"),
+        ("node", "--protocol my-flood"),
+        ("link grid.json", "protocol is my-flood"),
+        ("testbed grid.json", "protocol is my-flood"),
+        ("check psvr", "my-flood as the protocol"),
+        ("compile psvr", "my-flood among"),
+    ],
+)
+def test_a_command_that_would_ignore_its_plugin_is_refused(words, remedy, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("ringcast.cli.node.survive_closed_pipes", lambda: None)
+    (tmp_path / "grid.json").write_text(json.dumps(GRID | {"protocol": {"name": "psvr"}}))
+    assert main([*words.split(), "--plugin", str(written(tmp_path))]) == 2
+    assert remedy in capsys.readouterr().err
+
+
+def test_a_plugin_is_used_if_the_chosen_plugin_imports_it(tmp_path):
+    lower, upper = tmp_path / "lower.py", tmp_path / "upper.py"
+    lower.write_text("import ringcast\nclass Lower(ringcast.Protocol):\n    def publish(self, p): pass\n")
+    upper.write_text("import lower\nclass Upper(lower.Lower):\n    name = 'upper'\n")
+    for file in (lower, upper):
+        ringcast.register(file)
+    check_used([lower, upper], ["upper"], "{}")
+    with pytest.raises(ringcast.ScenarioError, match=r"would ignore.*upper\.py"):
+        check_used([lower, upper], ["lower"], "{}")
+
+
+def test_a_copy_with_only_a_new_name_does_not_keep_the_title_of_its_original():
+    assert ringcast.register(replace(PSVR, name="mine"))[0].title == "mine"
+    assert ringcast.register(replace(PSVR, name="mine", title="Mine"))[0].title == "Mine"
+
+
+def test_the_advice_on_an_unknown_protocol_fits_the_interface(capsys):
+    base = {"topology": {"kind": "line", "n": 2}, "protocol": "mine"}
+    for call in (
+        lambda: ringcast.run(base),
+        lambda: ringcast.sweep(base=base),
+        lambda: ringcast.check("mine"),
+        lambda: ringcast.Node(protocol="mine"),
+    ):
+        with pytest.raises(ringcast.ScenarioError, match=r"ringcast\.register") as caught:
+            call()
+        assert "--plugin" not in str(caught.value)
+    assert main(["run", "--protocol", "mine"]) == 2
+    assert "--plugin FILE.py" in capsys.readouterr().err
