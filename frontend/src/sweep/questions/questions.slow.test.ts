@@ -417,7 +417,7 @@ function checkTrend(headline: string, scale: number, points: readonly (number | 
   const means = points.map((values) => scale * average(values.filter((value) => value !== null)))
   const [first, last, lowest, highest] = [means[0]!, means.at(-1)!, Math.min(...means), Math.max(...means)]
   const [, way, from, to] = /(rise|fall|move)s? (?:from|between) ([\d.,]+)\D+([\d.,]+)/.exec(headline) ?? []
-  const [, extreme, value] = /(lowest|highest) at .*: ([\d.,]+)/.exec(headline) ?? []
+  const [, extreme, value] = /(lowest|highest) with .*: ([\d.,]+)/.exec(headline) ?? []
   if (way) {
     const [a, b] = way === 'move' ? [lowest, highest] : [first, last]
     expect([closeTo(number(from), a), closeTo(number(to), b), a > b]).toEqual([true, true, way === 'fall'])
