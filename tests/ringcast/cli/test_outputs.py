@@ -26,6 +26,7 @@ INPUTS = {
     *(
         "--sweep-key-file",
         "--lessons",
+        "--results",
         "--cacert",
         "--against",
         "--beside",
