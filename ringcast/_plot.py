@@ -1,38 +1,24 @@
-"""Draws the statistics of a sweep with Matplotlib, for `SweepResults.plot`.
+"""Arranges the panels, the legend and the notes of `SweepResults.plot` in a figure of Matplotlib."""
 
-Series differ in their markers and dashes, and the parts of a bar in their hatching, so that a figure works in grey.
-"""
-
-from collections.abc import Mapping, Sequence
-from itertools import cycle
-from math import ceil, isnan, nan
+from collections.abc import Sequence
+from math import ceil
 from textwrap import fill
-from typing import Any, NamedTuple
+from typing import Any
 
 import matplotlib as mpl
 import matplotlib.pyplot as plt
 import numpy as np
 import pandas as pd
-from matplotlib.artist import Artist
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
-from matplotlib.transforms import offset_copy
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
-from engine.run.measure.causes.kinds import CAUSES
-from engine.run.measure.costs import LAYERS
-from engine.sweeps.metrics import FAMILIES, declaration
-from ringcast._plot_layout import Digits, Layout
+from engine.sweeps.metrics import FAMILIES
+from ringcast._plot_drawings import PLAIN, Drawing, Means, Stacks
+from ringcast._plot_layout import Layout
 from ringcast.research.plots import style_axes
 
-PLAIN: dict[str, Any] = {"parse_math": False, "usetex": False}
-"""Labels contain users' text, in which $ is a dollar sign."""
-COLOURS = ("#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9")
-"""Okabe and Ito's colours for colour-blind readers, without yellow."""
-MARKERS, DASHES = "os^DvP<X>h", ("-", "--", "-.", ":")
-HATCHES = ("", "////", "....", "\\\\\\\\", "xxxx", "||||", "oo", "----", "++", "**")
-PARTS = {"missed_by": {name: cause.title for name, cause in CAUSES.items()}, "bytes_for": LAYERS}
 COLUMNS = 3
 
 
@@ -44,21 +30,11 @@ class PaperFigure(Figure):
             super().savefig(*args, **options)
 
 
-class Mean(NamedTuple):
-    """The statistics of a metric at a point. The default stands for a point without rows."""
-
-    mean: float = nan
-    ci95_low: float = nan
-    ci95_high: float = nan
-    n: int = 0
-    unhealed: int = 0
-
-
 def draw(
     layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int], ax: Axes | Sequence[Axes] | None
 ) -> Figure:
     """Draw a metric or a family. `starred` has the points that a low reach favours. Raises: ScenarioError"""
-    drawing = (_Stacks if metric in FAMILIES else _Means)(layout, metric, summary, starred)
+    drawing = (Stacks if metric in FAMILIES else Means)(layout, metric, summary, starred)
     count = len(layout.panels)
     panels = _new_panels(count, drawing.height) if ax is None else list(np.ravel(np.array(ax, dtype=object)))
     if len(panels) != count or not all(isinstance(panel, Axes) for panel in panels):
@@ -95,7 +71,7 @@ def _new_panels(count: int, height: float) -> list[Any]:
     return panels[:count]
 
 
-def _explain(figure: Figure, panel: Axes | None, drawing: _Drawing) -> None:
+def _explain(figure: Figure, panel: Axes | None, drawing: Drawing) -> None:
     """Add the legend and the notes to a new figure, or to the first `panel` that the caller has given."""
     if handles := drawing.handles:
         entries = list(handles.values()), [fill(label, 30) for label in handles]
@@ -116,189 +92,3 @@ def _explain(figure: Figure, panel: Axes | None, drawing: _Drawing) -> None:
             )
         else:
             figure.supxlabel(notes, x=0.01, ha="left", fontsize="small")
-
-
-class _Drawing:
-    """What means and stacks share: the statistics, the unit, and the marks on points that would mislead."""
-
-    height = 2.7
-    """The height of a panel, in inches."""
-
-    def __init__(self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int]) -> None:
-        self.layout, self.metric, self.starred = layout, metric, starred
-        self.handles: dict[str, Artist | Any] = {}
-        self.notes: dict[str, None] = {}
-        known = summary.fillna({"unhealed": 0})[["point", "metric", *Mean._fields]]
-        self.means = {(point, name): Mean(*rest) for point, name, *rest in known.itertuples(index=False)}
-        self.total = FAMILIES[metric][0] if metric in FAMILIES else metric
-        self.unit, self.factor = _unit(declaration(self.total).unit, summary["mean"].abs().max())
-
-    def draw(self, panel: Axes, digits: Digits) -> None:
-        raise NotImplementedError
-
-    def finish(self, panel: Axes) -> None:
-        """Adjust a panel after all panels, which may share their scales, have been drawn."""
-
-    def at(self, digits: Digits, metric: str | None = None) -> Mean:
-        return self.means.get((self.layout.point(digits), metric or self.total), Mean())
-
-    def mark(self, digits: Digits) -> str:
-        """Return the text beside a point whose mean covers only some runs or is favoured, and note what it means."""
-        found, runs, text = self.at(digits), self.layout.sweep.repetitions, ""
-        if found.n < runs:
-            text = f"{found.n}/{runs}"
-            self.notes[f"n/{runs}: only n of the {runs} runs have a value."] = None
-        if found.unhealed:
-            text += "†"
-            self.notes["† Some runs never healed, and the mean leaves them out."] = None
-        if found.n and self.layout.point(digits) in self.starred:
-            text += "*"
-            self.notes["* Falls short of a rival's reach, so it looks better than it is."] = None
-        return text
-
-    def name_rows(self, panel: Axes, title: str) -> None:
-        """Label a panel that has a row for each value of x, with the first value at the top."""
-        labels = [fill(self.layout.label(x), 30) for x in self.layout.along(self.layout.x)]
-        panel.set_yticks(range(len(labels)), labels, **PLAIN)
-        panel.set_ylim(len(labels) - 0.5, -0.5)
-        panel.grid(visible=False, axis="y")
-        panel.grid(axis="x", color="#dddddd", linewidth=0.8)
-        panel.set_xlabel(title, **PLAIN)
-
-
-class _Means(_Drawing):
-    """Means with their intervals: lines over a numeric axis, and rows of points for categories."""
-
-    def __init__(self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int]) -> None:
-        super().__init__(layout, metric, summary, starred)
-        self.xs, self.series = layout.along(layout.x), layout.along(layout.series)
-        self.numbers = layout.names.axes[layout.x] if layout.x is not None else None
-        if not (self.numbers and self.numbers.is_ordered):
-            self.numbers, self.height = None, 0.9 + len(self.xs) * (0.15 + 0.12 * len(self.series))
-        self.height = max(self.height, 0.19 * len(self.series))  # for the legend
-
-    def draw(self, panel: Axes, digits: Digits) -> None:
-        styles = zip(self.series, cycle(COLOURS), cycle(MARKERS), cycle(DASHES), strict=False)
-        for k, (own, colour, marker, dashes) in enumerate(styles):
-            points = [digits | own | x for x in self.xs]
-            mean, low, high = self.factor * np.array([self.at(point)[:3] for point in points], dtype=float).T
-            style: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 4.5, "capsize": 2}
-            style |= {"linewidth": 1.2, "elinewidth": 0.8, "label": self.layout.label(own)}
-            if self.numbers:
-                places = [self.numbers.number(j) for x in self.xs for j in x.values()]
-                # The series are a few points apart, so that their intervals do not hide each other.
-                shift = min(2.5, 12 / len(self.series)) * (k - (len(self.series) - 1) / 2)
-                moved = offset_copy(panel.transData, panel.get_figure(root=True), shift, units="points")
-                style |= {"linestyle": dashes, "transform": moved}
-                drawn = panel.errorbar(places, mean, (mean - low, high - mean), **style)
-                panel.update_datalim(np.column_stack([places * 3, [*mean, *low, *high]]))
-                panel.update_datalim([(place, 1) for place in places], updatey=False)
-            else:
-                places = [row + 0.8 * ((k + 0.5) / len(self.series) - 0.5) for row in range(len(points))]
-                drawn = panel.errorbar(mean, places, xerr=(mean - low, high - mean), linestyle="", **style)
-            if own:
-                self.handles[self.layout.label(own)] = drawn
-            for point, place, value in zip(points, places, mean, strict=True):
-                self._annotate(panel, self.mark(point), place, value, k, (colour, marker))
-        title = _titled(self.layout.names.metric(self.metric), self.unit)
-        if self.numbers:
-            panel.set_ylabel(title, **PLAIN)
-            self._scale_x(panel, places)
-        else:
-            self.name_rows(panel, title)
-
-    def finish(self, panel: Axes) -> None:
-        """Cut off the part of the scale that only intervals reach, and that is below 0 or above 100 %."""
-        panel.autoscale_view()
-        means = self.factor * np.array([x.mean for x in self.means.values() if x.n])
-        low, high = panel.get_ylim() if self.numbers else panel.get_xlim()
-        least = 0 if (means >= 0).all() else low
-        most = 100 if self.unit == "%" and (means <= 100).all() else high
-        margin = 0.03 * (min(high, most) - max(low, least))
-        (panel.set_ylim if self.numbers else panel.set_xlim)(
-            max(low, least - margin), min(high, most + margin)
-        )
-
-    def _annotate(
-        self, panel: Axes, text: str, place: float, value: float, k: int, style: tuple[str, str]
-    ) -> None:
-        """Write a mark beside a point. A point without a value gets a hollow marker at the edge, outside the scale."""
-        if not text:
-            return
-        xy, coordinates = (place, value), panel.transData
-        if isnan(value):
-            xy = (place, 0.97 - 0.06 * k if self.numbers else 0.8)
-            coordinates = panel.get_xaxis_transform() if self.numbers else panel.get_yaxis_transform()
-        if not self.numbers:
-            xy = (xy[1], xy[0])
-        if isnan(value):
-            panel.plot(*xy, style[1], color=style[0], fillstyle="none", markersize=4.5, transform=coordinates)
-            self.notes["A hollow marker has no value."] = None
-        panel.annotate(text, xy, (4, 2), coordinates, "offset points", color=style[0], fontsize="x-small")
-
-    def _scale_x(self, panel: Axes, places: Sequence[float]) -> None:
-        """Label a numeric x axis. It is logarithmic if its values span a factor of 30 in uneven steps."""
-        assert self.numbers
-        names, path = self.layout.names, self.numbers.path
-        if places[0] > 0 and places[-1] >= 30 * places[0] and places[len(places) // 2] < places[-1] / 3:
-            panel.set_xscale("log")
-            panel.set_xticks(places[:: ceil(len(places) / 7)])
-            panel.minorticks_off()
-        else:
-            panel.locator_params(axis="x", nbins=5, integer=all(x.is_integer() for x in places))
-        panel.xaxis.set_major_formatter(lambda x, _: names.value(path, float(f"{x:.6g}")))
-        panel.set_xlabel(_titled(self.numbers.title, self.numbers.unit), **PLAIN)
-
-
-class _Stacks(_Drawing):
-    """Stacked bars of a family's means. Misses are shown as shares of the expected deliveries, as in the web UI."""
-
-    def __init__(self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int]) -> None:
-        super().__init__(layout, metric, summary, starred)
-        self.xs, self.is_share = layout.along(layout.x), "expected" in FAMILIES[metric]
-        occurring = set(summary.loc[summary["mean"] > 0, "metric"])
-        # A part keeps its style in all figures, and a layer has the style of the cause with its name.
-        styles = dict(zip(CAUSES, zip(cycle(COLOURS), cycle(HATCHES)), strict=False))
-        spare = cycle([style for name, style in styles.items() if name not in LAYERS])
-        styles |= {name: next(spare) for name in LAYERS if name not in CAUSES}
-        self.parts = {
-            f"{metric}.{name}": (title, *styles[name])
-            for name, title in PARTS[metric].items()
-            if f"{metric}.{name}" in occurring
-        }
-        self.height = max(0.9 + 0.3 * len(self.xs), 0.22 * len(self.parts))
-
-    def draw(self, panel: Axes, digits: Digits) -> None:
-        points, ends = [digits | x for x in self.xs], np.zeros(len(self.xs))
-        factors = np.array([self._factor(point) for point in points])
-        for name, (title, colour, hatch) in self.parts.items():
-            widths = np.nan_to_num(factors * [self.at(point, name).mean for point in points])
-            style: dict[str, Any] = {"color": (colour, 0.45), "edgecolor": "#333333", "linewidth": 0.5}
-            bars = panel.barh(range(len(points)), widths, 0.7, ends, hatch=hatch, label=title, **style)
-            self.handles[title], ends = bars, ends + widths
-        for row, (point, end) in enumerate(zip(points, ends, strict=True)):
-            total = factors[row] * self.at(point).mean
-            text = "no value" if isnan(total) else f"{total:,.0f}" if total >= 100 else f"{total:.3g}"
-            place: dict[str, Any] = {"textcoords": "offset points", "va": "center", "fontsize": "small"}
-            panel.annotate(f"{text} {self.mark(point)}", (end, row), (3, 0), **place)
-        panel.update_datalim([(0, 0), (1.2 * ends.max() or 1, 0)])  # room for the totals
-        panel.use_sticky_edges = False
-        panel.margins(x=0)
-        title = self.layout.names.metric(self.total)
-        self.name_rows(panel, _titled(title, "%" if self.is_share else self.unit))
-
-    def _factor(self, point: Digits) -> float:
-        return 100 / (self.at(point, "expected").mean or nan) if self.is_share else self.factor
-
-
-def _unit(unit: str, largest: float) -> tuple[str, float]:
-    """Return the unit in which to show values up to `largest`, and the factor that converts them."""
-    prefixes: Mapping[str, float] = {"MB": 1e-6, "kB": 1e-3} if unit == "B" else {}
-    fitting = ((name, factor) for name, factor in prefixes.items() if largest * factor >= 10)
-    return next(fitting, (unit, 100 if unit == "%" else 1))
-
-
-def _titled(title: str, unit: str) -> str:
-    return fill(
-        title[:1].upper() + title[1:] + f" ({unit.replace('/', '1/', unit == '/s')})" * bool(unit), 32
-    )
