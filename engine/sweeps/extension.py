@@ -29,6 +29,7 @@ from engine.sweeps.damage import checksum
 from engine.sweeps.document import load_sweep, sweep_id
 from engine.sweeps.folder import CHUNK, EARLIER_ROWS, SOURCES_FILE, Folder, chunk_name
 from engine.sweeps.former_values import MOST_SHARED, values_of
+from engine.sweeps.goal import with_goal_seeds
 from engine.sweeps.goal_checks import check_goal
 from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
@@ -36,6 +37,7 @@ from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.reuse import KnownTimes, Reuse
 from engine.sweeps.shared_times import is_of_rivals
 from engine.sweeps.stored_goal import GOAL_FILE, read_goal
+from engine.sweeps.versions import VERSIONS
 
 _FILE = re.compile(rf"{EARLIER_ROWS}/([0-9]+)([-/])[0-9a-f]{{32}}\.parquet")
 _DOCUMENT = re.compile(rf"{EARLIER_ROWS}/(?:[0-9a-f]{{32}}|([1-9][0-9]*)/sweep)\.json")
@@ -66,7 +68,10 @@ def versions(folder: Folder) -> dict[int, Sweep]:
     for name in _documents(folder):
         if not is_borrowed(name):
             with suppress(ScenarioError, FileNotFoundError):
-                found[int(name.split("/")[1])] = load_sweep(folder.read(name), name, checked=True)
+                sweep = load_sweep(document := folder.read(name), name, checked=True)
+                if sweep.goal:  # the user's own file
+                    sweep = load_sweep(with_goal_seeds(json.loads(document)), name, checked=True)
+                found[int(name.split("/")[1])] = sweep
     return dict(sorted(found.items()))
 
 
@@ -81,6 +86,8 @@ def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
     except ScenarioError:
         if not folder.begun:
             raise
+    if not (folder.begun or folder.exists(VERSIONS)):  # a sweep.json there is the user's own file
+        return sweep
     with suppress(ScenarioError):  # claiming the folder reports the error
         if sweep_id(stored := folder.sweep()) != sweep_id(sweep) and any(
             Reuse(x, sweep).is_related for x in (stored, *versions(folder).values())

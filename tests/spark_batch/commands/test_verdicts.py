@@ -43,7 +43,10 @@ def test_a_folder_answers_its_latest_goal_without_simulating_again(session, tmp_
     file.write_text(json.dumps(SWEEP | {"goal": {"minimise": "hops", "choose": ["protocol"]}}))
     capsys.readouterr()
     assert (
-        command.run(Namespace(file=str(file), examples=None, out=str(out), dry_run=False, resume=False)) == 0
+        command.run(
+            Namespace(file=str(file), examples=None, out=str(out), dry_run=False, resume=False, plugin=[])
+        )
+        == 0
     )
     assert capsys.readouterr().out.splitlines()[1:] == [
         "Fewest hops of all deliveries: Flooding and Shen tie in both cases (provisional).",

@@ -212,3 +212,10 @@ def test_only_the_code_of_protocols_with_new_runs_is_loaded(simulated, tmp_path,
     needed.clear()
     play(Folder(tmp_path), of("flooding", "shen"))
     assert needed == {"shen"}
+
+
+def test_a_users_own_sweep_json_is_not_replaced_before_it_has_run(simulated, tmp_path):  # noqa: F811
+    (tmp_path / "sweep.json").write_text(own := json.dumps(DOCUMENT))
+    with pytest.raises(ScenarioError, match="it holds another sweep"):
+        play(Folder(tmp_path), sweep(2))
+    assert (tmp_path / "sweep.json").read_text() == own
