@@ -10,7 +10,7 @@ import pytest
 from engine.sweeps import Folder, load_sweep
 from engine.sweeps.columns import COUNTS
 from engine.sweeps.rows import row_columns
-from spark_batch.driver import statistics, upload
+from spark_batch.driver import calibration, statistics, upload
 from spark_batch.driver.job import Job
 from spark_batch.driver.partial_summaries import PartialSummaries
 from spark_batch.driver.progress import Progress
@@ -157,6 +157,7 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
     monkeypatch.setattr(PartialSummaries, "SHORT_S", 0.0 if is_long else 1e6)
     monkeypatch.setattr(PartialSummaries, "MIN_INTERVAL_S", 0.01)
     monkeypatch.setattr(PartialSummaries, "UNWATCHED_S", 1e6)
+    monkeypatch.setattr(calibration, "FIRST_CHUNK_S", 0.0)  # the first chunks must leave some runs
     monkeypatch.setattr(Summaries, "write_partial", lambda _, done, *__, **___: partial.append(done))
     out = folder(tmp_path, sweep(axes=[], compare=None, repetitions=6))
     Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
