@@ -1,6 +1,6 @@
 /** Reads and writes sweep documents. The server validates them. */
 import type { Scenario } from '../run/scenario'
-import type { SweepGoal } from '../wire/messages.gen'
+import { GOAL_SEEDS, type SweepGoal } from '../wire/messages.gen'
 
 export type Value = number | string | boolean | null | string[] | Record<string, unknown>
 
@@ -255,7 +255,7 @@ export function asSweep(value: unknown): SweepDocument {
     name: typeof given.name === 'string' ? given.name : '',
     base: given.base,
     axes,
-    repetitions: typeof given.repetitions === 'number' ? given.repetitions : 1,
+    repetitions: typeof given.repetitions === 'number' ? given.repetitions : given.goal ? GOAL_SEEDS : 1,
     first_seed: typeof given.first_seed === 'number' ? given.first_seed : 1,
     metrics: Array.isArray(given.metrics) ? given.metrics : [],
     ...(given.compare && { compare: toPath(given.compare) }),

@@ -1,5 +1,6 @@
 /** Tests the title, the seeds and the axes of a draft. */
 import { expect, it, vi } from 'vitest'
+import { ApiError } from '../wire/api'
 import { sweepsApi } from './api'
 import { asSweep, pathsOf } from './document'
 import { Draft } from './draft.svelte.js'
@@ -100,6 +101,23 @@ it('the form writes only the times that the user types, and a cleared time is au
   expect(draft.document?.base).toEqual(base)
 })
 
+it('runs whose automatic rates differ share the lowest rate, until their axis is removed', async () => {
+  const base = { topology: BASE.topology, protocol: BASE.protocol, workload: {}, events: [] }
+  const draft = new Draft()
+  draft.copyDocument(asSweep({ base, axes: [{ path: 'radio.kind', values: ['ideal', 'lora'] }] }))
+  const problem = { path: 'base.workload.rate_per_s', value: '', allowed: '', message: 'missing' }
+  vi.spyOn(sweepsApi, 'estimate').mockRejectedValue(new ApiError(422, problem))
+  vi.spyOn(sweepsApi, 'automatic').mockResolvedValue({
+    values: { 'workload.rate_per_s': [0.01] },
+    ignored: {},
+  })
+  draft.requestEstimate(draft.document!)
+  await expect.poll(() => draft.document?.base['workload'], { timeout: 10_000 }).toEqual({ rate_per_s: 0.01 })
+  expect(draft.problem).toBeNull()
+  draft.remove('radio.kind')
+  expect(draft.document?.base).toEqual(base)
+})
+
 it('says that a removed metric is replaced', () => {
   const draft = copied([])
   expect(draft.metricNote).toBe('')
@@ -197,9 +215,10 @@ it('gives a goal the seeds that it needs, and drops it with its choices', () => 
   const draft = copied([LOSS])
   addGoal(draft)
   const goal = { minimise: 'bytes', bounds: [], choose: [LOSS.path] }
-  expect(draft.document).toMatchObject({ goal, repetitions: 10 })
-  setGoal(draft, { ...goal, bounds: [{ metric: 'healed_s', at_most: 15, share: 0.9 }] })
-  expect(draft.repetitions).toBe(25)
+  expect(draft.document).toMatchObject({ goal, repetitions: 30 })
+  expect(asSweep({ base: BASE, goal }).repetitions).toBe(30)
+  setGoal(draft, { ...goal, bounds: [{ metric: 'healed_s', at_most: 15, share: 0.95 }] })
+  expect(draft.repetitions).toBe(52)
   expect(draft.fragment).toContain('at_most.healed_s=15')
   draft.remove(LOSS.path)
   expect(draft.document).not.toHaveProperty('goal')

@@ -1,12 +1,10 @@
 /** Proposes a goal for the axes of a draft, and keeps the two consistent. */
-import type { SweepGoal } from '../wire/messages.gen'
+import { GOAL_SEEDS, type SweepGoal } from '../wire/messages.gen'
 import { lengthOf, pathOf } from './document'
 import type { Axis } from './document'
 import { DELIVERS_ENOUGH, withMetric } from './goal/goal'
 import type { Measure } from './measures'
 
-/** With fewer seeds, most cells of a map stay open. */
-export const MAP_SEEDS = 10
 /** The one-sided 95 % quantile of the normal distribution. */
 const Z = 1.6449
 
@@ -35,6 +33,6 @@ export function goalAlong(goal: SweepGoal | null, axes: readonly Axis[]): SweepG
 /** Returns the seeds that a goal needs. If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²). */
 export const seedsForGoal = ({ bounds }: SweepGoal): number =>
   Math.max(
-    MAP_SEEDS,
+    GOAL_SEEDS,
     ...bounds.map(({ share }) => (share && share < 1 ? Math.ceil((Z * Z * share) / (1 - share)) : 0)),
   )

@@ -3512,6 +3512,8 @@ export interface SweepRun {
   automatic?: Record<string, unknown>;
   /** a scenario document, to make a session from */
   document: Record<string, unknown>;
+  /** why a session would not repeat this run: its plug-in is missing or differs */
+  no_replay?: Problem | null;
 }
 
 /** Statistics of one metric over the runs of a point. */
@@ -4247,6 +4249,7 @@ export const CLOSE = {
   ENDED: 4011,
 } as const;
 export const DROP_REASONS = ['loss', 'dead-link', 'dead-node', 'filtered', 'fading', 'collision', 'busy', 'command', 'too-long'] as const;
+export const GOAL_SEEDS = 30;
 export const KEPT_AIRS = 4;
 export const MIN_SPEED = 0.1;
 export const MAX_SPEED = 100;

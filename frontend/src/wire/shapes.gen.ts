@@ -552,7 +552,7 @@ export const SHAPES = {
 
   SweepRelativePoint: {"point": "number", "reference": "number", "spread": "SweepSpread", "difference": "SweepInterval"},
 
-  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "reach": {"any": ["number", "null"]}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "automatic": {"any": ["undefined", {"map": "unknown"}]}, "document": {"map": "unknown"}},
+  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "reach": {"any": ["number", "null"]}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "automatic": {"any": ["undefined", {"map": "unknown"}]}, "document": {"map": "unknown"}, "no_replay": {"any": ["undefined", {"any": ["Problem", "null"]}]}},
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 

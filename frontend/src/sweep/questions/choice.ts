@@ -1,8 +1,7 @@
 /** Builds the question "Which protocol should I use?", whose answer is a winner map over rates and unstable links. */
-import type { Protocol } from '../../wire/messages.gen'
+import { GOAL_SEEDS, type Protocol } from '../../wire/messages.gen'
 import { conditionPath, FLAPS, withConditions } from '../conditions'
 import type { SweepDocument } from '../document'
-import { MAP_SEEDS } from '../draftGoal'
 import { DELIVERS_ENOUGH } from '../goal/goal'
 import { ALL_TRANSMISSIONS, DELIVERY_RATIO } from '../measures'
 import { axisOfOptions } from '../proposals'
@@ -65,7 +64,7 @@ export function choiceQuestion(situation: Situation): Question | null {
         values: flapRates(automaticRate, setting),
       },
     ],
-    repetitions: MAP_SEEDS,
+    repetitions: GOAL_SEEDS,
     first_seed: 1,
     compare: 'protocol',
     metrics: ['bytes', DELIVERY_RATIO, ALL_TRANSMISSIONS, 'transmissions_per_delivery'],
