@@ -183,6 +183,8 @@ class AxisNames:
     def amount(self, numbers: str) -> str:
         """Word numbers on an ordered axis, as in "1 or 2 subscribers" or "a mean degree of 6 to 24"."""
         title = in_sentence(self.title)
+        if self.title == self.path.removeprefix(PARAMETERS_PREFIX):  # a name from the code takes no article
+            return f"{self.title} {numbers} {self.unit}".rstrip()
         if not self._counts:
             return f"{'an' if title.startswith(tuple('aeio')) else 'a'} {title} of {numbers} {self.unit}".rstrip()
         noun = title.removesuffix("s") if numbers == "1" else title

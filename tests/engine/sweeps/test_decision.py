@@ -267,7 +267,7 @@ def test_a_parameter_without_a_title_is_named_by_its_name():
     two = {"path": "protocol", "values": [{"name": "managed-flooding"}, {"name": "flooding"}]}
     decision = answer(lambda k, j, limit: {"bytes": 1 + (limit != j)}, [two, limits])
     assert [cell.label for cell in decision.cells] == ["hop_limit 1", "hop_limit 3"]
-    assert "with a hop_limit of 1" in decision.headline
+    assert "with hop_limit 1" in decision.headline
 
 
 def test_a_run_that_never_heals_counts_against_a_share_and_misses_a_bound_on_the_mean():
