@@ -8,6 +8,7 @@ processes wait and then load the result.
 The cache only saves time. Whatever is missing or damaged is made again, and a run goes on if nothing can be written.
 """
 
+import linecache
 import os
 import shutil
 import sys
@@ -28,6 +29,8 @@ from engine.compiled.snapshot import Snapshot, compilable
 from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
+UNIT, MAX_UNITS = ".unit", 1000
+"""The suffix of the folders of `engine.compiled.units`, and their own limit. They are small, and a plug-in has many."""
 MARK = ".ringcast-cache"
 """A file in each folder that the cache has made, with the name of the folder. No other folder is ever removed."""
 LOCK = "compiling.lock"
@@ -50,11 +53,11 @@ class CompilerDisabled(OutsideSubset):
         self.args = (reason,)
 
 
-def folder(*roots: object) -> Path:
+def folder(*roots: object, suffix: str = "") -> Path:
     """Return the cache folder for the code that is compiled from these functions and values. Raises CompilerDisabled."""
     if numba.config.DISABLE_JIT:  # all compiled code asks for its folder first
         raise CompilerDisabled
-    place = home() / fingerprint(BOUNDS, *roots)
+    place = home() / (fingerprint(BOUNDS, *roots) + suffix)
     used.add(place)
     _prepare(place)
     return place
@@ -71,10 +74,14 @@ def _prepare(place: Path) -> None:
 
 
 def _clear(keep: Path) -> None:
-    """Delete the least recently used cache folders other than `keep`, so that at most `MAX_FOLDERS` remain."""
-    others = [p for p in keep.parent.iterdir() if p != keep and _is_marked(p)]
+    """Delete the least recently used cache folders of the same kind as `keep`, so that their limit holds."""
+    limit = MAX_UNITS if keep.suffix == UNIT else MAX_FOLDERS
+    others = [p for p in keep.parent.iterdir() if p.suffix == keep.suffix and p != keep]
+    if len(others) < limit:
+        return
+    others = list(filter(_is_marked, others))
     others.sort(key=_last_used, reverse=True)
-    for old in others[MAX_FOLDERS - 1 :]:
+    for old in others[limit - 1 :]:
         shutil.rmtree(old, ignore_errors=True)
 
 
@@ -102,7 +109,7 @@ def load(name: str, text: str, place: Path, scope: dict[str, Any]) -> ModuleType
     path, content = place / f"{name}.py", text.encode()
     if not _contains(path, content):
         machine_code.write(path, content)
-    module = ModuleType(f"ringcast_{place.name}_{name}")
+    module = ModuleType(f"ringcast_{place.stem}_{name}")
     vars(module).update(scope, __file__=str(path))
     sys.modules[module.__name__] = module  # numba finds classes by module
     exec(compile(text, path, "exec", dont_inherit=True), vars(module))
@@ -144,7 +151,7 @@ def compiled(
         snapshot = Snapshot(function)
         function = snapshot.value
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
-    dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
+    dispatcher = numba.njit(nogil=True, no_cfunc_wrapper=True, boundscheck=checked, **options)(function)
     # Replace numba's own disk cache, which does not notice damaged files.
     dispatcher._cache = disk_cache = machine_code.MachineCode(function, place, snapshot.register)
     compile_unlocked = inlining.outermost(dispatcher, vectorise=vectorise).compile
@@ -160,6 +167,8 @@ def compiled(
             is_missing = not disk_cache.holds(signature, dispatcher.targetctx)
             if is_missing and PERMISSION.get() == "refused":
                 raise NotCompiled
+            if is_missing:
+                linecache.checkcache()  # numba's errors would quote the lines of a file before its edit
             if is_missing and PERMISSION.get() == "granted":
                 from filelock import FileLock  # takes as long as loading the code
 

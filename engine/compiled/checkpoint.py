@@ -16,6 +16,7 @@ LEFT_OUT = {
     "notes",
     "scopes",
     "surveyed",
+    "addresses",
     "steps",
     "offset",
     "streams",

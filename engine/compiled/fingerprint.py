@@ -2,15 +2,18 @@
 
 numba builds the callees and the global values of a function into its machine code, wherever they are defined. So the hash
 covers a `Snapshot`, which follows every name. It holds no paths, times or line numbers, so neither comments nor the
-program's folder affect it. Decorators and the generators of machine code cannot be followed by name, so their files count
-as text.
+program's folder affect it, and a plug-in's docstrings do not either. Decorators and the generators of machine code cannot
+be followed by name, so their files count as text.
 """
 
+import dis
 import re
 import uuid
 from collections.abc import Iterator
 from enum import Enum
+from functools import lru_cache
 from hashlib import blake2b
+from inspect import CO_HAS_DOCSTRING
 from pathlib import Path
 from types import CodeType, FunctionType, ModuleType, NoneType
 from typing import Any
@@ -18,7 +21,7 @@ from typing import Any
 import numpy as np
 from numba.core.dispatcher import Dispatcher
 
-from engine.compiled.snapshot import GENERATORS, Snapshot, is_fixed
+from engine.compiled.snapshot import GENERATORS, Snapshot, is_fixed, is_foreign
 from engine.compiled.toolchain import numba_settings, versions
 
 _TEXTS = {
@@ -90,7 +93,9 @@ def _parts(value: Any) -> tuple[Any, ...]:
     """Return the values that define a function, a class or a module of a snapshot."""
     if isinstance(value, ModuleType):
         return (sorted(vars(value).items()),)
-    name = f"{value.__module__} {value.__qualname__}"  # the cache finds it by these names
+    # The cache finds it by these names. The module of a plug-in's tuple or enumeration changes with every edit.
+    is_data = isinstance(value, type) and issubclass(value, tuple | Enum) and is_foreign(value)
+    name = f"{'' if is_data else value.__module__} {value.__qualname__}"
     if isinstance(value, type):
         members = {key: x.value for key, x in value.__members__.items()} if issubclass(value, Enum) else None
         defaults = getattr(value.__new__, "__defaults__", None) if issubclass(value, tuple) else None
@@ -99,4 +104,17 @@ def _parts(value: Any) -> tuple[Any, ...]:
     if is_fixed(value):
         return (name,)
     cells = [cell.cell_contents for cell in value.__closure__ or ()]
-    return name, value.__code__, value.__defaults__, value.__kwdefaults__, cells, value.__globals__
+    code = value.__code__
+    if is_foreign(value):
+        # The machine code of an `assert` contains its place, for the traceback.
+        raises = dis.opmap["RAISE_VARARGS"] in code.co_code[::2]
+        code = _instructions(code), (code.co_filename, list(code.co_lines())) if raises else None
+    return name, code, value.__defaults__, value.__kwdefaults__, cells, value.__globals__
+
+
+@lru_cache(maxsize=1024)
+def _instructions(code: CodeType) -> tuple[Any, ...]:
+    """Return what a plug-in's code does. Constants replace their numbers, which a docstring would shift."""
+    steps = [(x.opcode, x.argval if x.opcode in dis.hasconst else x.arg) for x in dis.get_instructions(code)]
+    parameters = code.co_argcount, code.co_kwonlyargcount, code.co_flags & ~CO_HAS_DOCSTRING
+    return steps, parameters, code.co_names, code.co_varnames, code.co_exceptiontable

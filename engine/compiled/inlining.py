@@ -2,13 +2,14 @@
 
 numba compiles every function that another one calls on its own as well: it optimises it together with all that it calls,
 and again within each caller. Here only the outermost function ever runs. It is optimised with everything inlined either
-way, so it is as fast. The wrappers that numba makes for callers in C are not needed.
+way, so it is as fast.
 
 This replaces private methods of numba. With a numba whose internals may differ, everything is compiled plainly.
+docs/adr/0006 says what each replacement saves.
 """
 
 import gc
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache, partial
 from pkgutil import resolve_name
@@ -19,27 +20,13 @@ from llvmlite import binding, ir
 
 KNOWN_VERSIONS = ("0.68.",)
 """Add a version when the tests of the compiled engine pass with it. Under the same names it may do other things."""
-_LIBRARY = "numba.core.codegen:JITCodeLibrary"
 _REPLACED = {
-    "_optimize_functions": _LIBRARY,
-    "finalize": _LIBRARY,
+    "finalize": "numba.core.codegen:JITCodeLibrary",
     "set_env": "numba.core.codegen:JITCPUCodegen",
-    "create_cfunc_wrapper": "numba.core.lowering:BaseLower",
-    "_get_impl": "numba.core.typing.templates:_OverloadFunctionTemplate",
-    "define_pipelines": "numba.core.compiler:Compiler",
     "run": "numba.core.postproc:PostProcessor",
     "get_call_type": "numba.core.types.functions:BaseFunction",
-    "get_function": "numba.core.base:BaseContext",
-    "get_abi_sizeof": "numba.core.base:BaseContext",
-    "termcolor": "numba.core.errors",
-    "resolve_getattr": "numba.core.typing.context:BaseContext",
 }
-"""Methods and functions, each with its class or module."""
-_NEEDLESS_PASSES = {
-    *("WithLifting", "InlineClosureLikes", "MakeFunctionToJitFunction", "InlineInlinables"),
-    *("FindLiterallyCalls", "LiteralUnroll", "LiteralPropagationSubPipelinePass", "NopythonRewrites"),
-}
-"""These passes look for what rules and the event loop never contain, such as inner functions and expressions of arrays."""
+"""Methods, each with its class."""
 _LOCK = "numba.core.compiler_lock:global_compiler_lock"
 
 
@@ -62,52 +49,30 @@ def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
 
     Returns the same dispatcher, which other compiled code then cannot call. `vectorise` is as for `only`.
     """
-    compile_plainly, checked = dispatcher.compile, bool(dispatcher.targetoptions.get("boundscheck"))
+    compile_plainly = dispatcher.compile
 
     def compile_(signature: Any) -> Any:
         """Compile for this signature while numba is patched."""
-        with only(dispatcher.py_func.__qualname__, vectorise=vectorise, checked=checked):
-            return on_large_stack(compile_plainly, signature)
+        with only(dispatcher.py_func.__qualname__, vectorise=vectorise):
+            return compile_plainly(signature)
 
     dispatcher.compile = compile_
     return dispatcher
 
 
-def on_large_stack(function: Callable[[Any], Any], argument: Any) -> Any:
-    """Return `function(argument)`, called from a frame so large that deep recursion below it needs no new memory.
-
-    The size comes from the statement after this definition, which sets the function's `co_stacksize`.
-    CPython maps 16 kB for frames whenever a call finds no room, and unmaps them when it returns. That takes a tenth of the
-    time to compile. This frame asks for just over 1 MB and gets 2 MB, so all later frames find room.
-    """
-    return function(argument)
-
-
-on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
-
-
 @contextmanager
-def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterator[None]:
+def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
     """Patch numba's internals within this context, so that it compiles faster and emits only functions of this name.
 
     The nested functions below are the patches. numba's global lock is held, so other threads wait, and garbage collection
     is paused.
 
     vectorise: whether to vectorise and unroll loops. That takes long, and the short loops of rules gain nothing from it.
-    checked: whether the code checks its indices. Checked and unchecked code share no overloads.
     The context changes nothing where numba's internals may differ.
     """
     if not _ORIGINALS:
         yield
         return
-
-    def optimise_defined(library: Any, module: Any) -> None:
-        """Only put variables into registers. The outermost function is optimised with all that it calls."""
-        module.data_layout = library._codegen._data_layout
-        passes = binding.create_new_module_pass_manager()
-        passes.add_sroa_pass()
-        passes.add_simplify_cfg_pass()
-        passes.run(module, library._codegen._pass_builder())
 
     def finalise(library: Any) -> None:
         """Link, optimise and emit the outermost function. Any other function is only prepared for linking."""
@@ -126,36 +91,23 @@ def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterato
         if codegen._engine.is_symbol_defined(place):
             _ORIGINALS["set_env"](codegen, place, env)
 
-    def find_once(template: Any, args: Any, kws: Any) -> Any:
-        """Cache each overload for checked and for unchecked code. Other options differ only in what is inlined."""
-        key = template.context, tuple(args), tuple(kws.items()), checked
-        if key not in template._impl_cache:
-            return template._build_impl(key, args, kws)
-        return template._impl_cache[key]
-
     @cache
     def call_type(function: Any, context: Any, /, *args: Any, **kws: Any) -> Any:
         """Cache the type of each call, for which numba would try dozens of templates in each pass of type inference."""
         return _ORIGINALS["get_call_type"](function, context, args, kws)
 
     replacements = {
-        "_optimize_functions": optimise_defined,
         "finalize": finalise,
         "set_env": set_env_if_defined,
-        "create_cfunc_wrapper": lambda lower: None,
-        "_get_impl": find_once,
-        "define_pipelines": _needed_passes,
         "run": _without_lifetimes,
         "get_call_type": lambda function, context, args, kws: call_type(
             function, context, *args, **dict(kws)
         ),
-        **{x: cache(_ORIGINALS[x]) for x in ("resolve_getattr", "get_function", "get_abi_sizeof")},
-        "termcolor": _NoColours,
     }
     with resolve_name(_LOCK):
         _set_methods(replacements)
         gc_was_enabled = gc.isenabled()
-        gc.disable()  # nearly all that numba makes stays alive; looking through it takes a tenth of the time
+        gc.disable()  # nearly all that numba makes stays alive; looking through it frees nothing
         try:
             yield
         finally:
@@ -167,12 +119,6 @@ def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterato
                     gc.unfreeze()
                 gc.enable()
             _set_methods(_ORIGINALS)
-
-
-class _NoColours:
-    """A colour scheme that does nothing. numba would set up the terminal for thousands of errors that it catches itself."""
-
-    code = errmsg = filename = indicate = highlight = reset = str
 
 
 def _link(library: Any) -> None:
@@ -224,15 +170,6 @@ def _counts_references() -> bool:
     return flags is None or bool(flags.nrt)
 
 
-def _needed_passes(compiler: Any) -> Any:
-    """Return numba's compiler pipelines, without the passes that rules and the event loop do not need."""
-    pipelines = _ORIGINALS["define_pipelines"](compiler)
-    if not _counts_references() and not compiler.state.func_id.modname.startswith("numba."):
-        for pipeline in pipelines:
-            pipeline.passes = [x for x in pipeline.passes if x[0].__name__ not in _NEEDLESS_PASSES]
-    return pipelines
-
-
 def _without_lifetimes(processor: Any, *args: Any, **options: Any) -> None:
     """Post-process numba's intermediate code, but skip the repeated lifetime analysis if the code allocates nothing."""
     from numba.core.postproc import VariableLifetime
@@ -265,6 +202,6 @@ def reduced(result: Any) -> Any:
 
 
 def _set_methods(methods: dict[str, Any]) -> None:
-    """Install these functions in numba's classes and modules, under the names in `_REPLACED`."""
+    """Install these functions in numba's classes, under the names in `_REPLACED`."""
     for method, function in methods.items():
         setattr(resolve_name(_REPLACED[method]), method, function)

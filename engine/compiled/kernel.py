@@ -45,6 +45,7 @@ FIELDS = (
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("notes", "scopes"),  # see engine.compiled.notes
     "surveyed",  # see engine.core.survey
+    "addresses",  # see engine.compiled.units
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
     *("copies", "last_copy"),  # see `note_copy`
     # Logs: a row a first delivery, a frame with a publication.

@@ -21,6 +21,7 @@ from numba.core.bytecode import FunctionIdentity
 from numba.core.caching import NullCache
 from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
+from numba.core.sigutils import normalize_signature
 
 from engine.compiled import inlining
 from engine.compiled.toolchain import numba_settings
@@ -87,7 +88,9 @@ class MachineCode(NullCache):
         """Return the path of the cache file for this signature and processor, and numba's present settings."""
         code = self.function.__code__
         target = codegen.magic_tuple(), numba_settings()
-        key = ascii((self.function.__module__, code.co_code, str(signature), target))
+        # The name of a `memory.Reference` omits the layout of its tuple.
+        layouts = [str(getattr(x, "inner", "")) for x in normalize_signature(signature)[0]]
+        key = ascii((self.function.__module__, code.co_code, str(signature), layouts, target))
         return (
             self.place
             / f"{code.co_name.strip('<>')}.{blake2b(key.encode(), digest_size=8).hexdigest()}{SUFFIX}"

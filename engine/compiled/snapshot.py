@@ -30,9 +30,13 @@ LIBRARIES = ("numba", "llvmlite", "numpy", "builtins", "math", "typing")
 """The functions of these libraries are not copied. The cache's key includes their versions instead."""
 GENERATORS = tuple(
     f"engine.compiled.{name}"
-    for name in ("cache", "codegen", "inlining", "machine_code", "memory", "slices", "snapshot", "sparse")
+    for name in (
+        *("cache", "codegen", "inlining", "machine_code", "memory", "slices", "snapshot", "sparse", "units"),
+    )
 )
 """These modules affect all compiled code. Their functions are not copied, and their source is part of every key."""
+FOREIGN = "__main__"
+"""The module of all copies of a plug-in's code. The real name changes with every edit, and stored code would import it."""
 _MISSING = object()
 _global_names = lru_cache(maxsize=4096)(global_names)
 _declared: dict[Callable[..., Any], Options] = {}
@@ -52,7 +56,7 @@ def compilable(**options: Any) -> Callable[[Any], Any]:
 
 def _register(f: Callable[..., Any], body: Callable[..., Any], options: Options) -> None:
     """Make compiled calls of `f` run `body`. This is `numba.extending.register_jitable` with a replaceable body."""
-    overload(f, jit_options=options, strict=False)(lambda *_, **__: body)
+    overload(f, jit_options={"no_cfunc_wrapper": True, **options}, strict=False)(lambda *_, **__: body)
 
 
 def _module_of(value: object) -> str:
@@ -66,6 +70,12 @@ def is_fixed(value: object) -> bool:
     """Return whether a function belongs to a library or a code generator, so that a version or a source text covers it."""
     module = _module_of(value)
     return module.partition(".")[0] in LIBRARIES or module in GENERATORS
+
+
+def is_foreign(value: object) -> bool:
+    """Return whether a function, class or module belongs neither to Ringcast nor to one of the `LIBRARIES`."""
+    module = value.__name__ if isinstance(value, ModuleType) else _module_of(value)
+    return module.partition(".")[0] not in (*RINGCAST, *LIBRARIES)
 
 
 class _Reads:
@@ -144,7 +154,9 @@ class Snapshot:
                 (self._copy_function if isinstance(value, FunctionType) else self._copy_jitted)(value)
             return self._copies.get(value, value)
         if isinstance(value, ModuleType):
-            return self._copies.setdefault(value, ModuleType(value.__name__))
+            return self._copies.setdefault(
+                value, ModuleType(FOREIGN if is_foreign(value) else value.__name__)
+            )
         if isinstance(value, np.ndarray | np.void):
             read.arrays.append((value, copy := value.copy(order="K")))
             return copy
@@ -162,15 +174,14 @@ class Snapshot:
     def _copy_function(self, original: Any) -> None:
         """Copy a function with its code, its default arguments, its closure and the globals that it reads."""
         f: Any = LOOPS.get(original, original)
-        module = _module_of(f)
-        read = self._own if module.partition(".")[0] in RINGCAST else self._plugin
+        module, read = (FOREIGN, self._plugin) if is_foreign(f) else (_module_of(f), self._own)
         code, scope = read(getattr, f, "__code__"), {"__name__": module}
         cells, attributes = tuple(CellType() for _ in code.co_freevars), names(code)
         if read is self._plugin:
             self._plugin_names |= attributes
         # The copy is noted before it is filled, because functions may call each other.
         copy = self._copies[original] = FunctionType(code, scope, f.__name__, None, cells)
-        copy.__module__, copy.__qualname__ = f.__module__, f.__qualname__
+        copy.__module__, copy.__qualname__ = module, f.__qualname__
         copy.__defaults__ = self._copy(read(getattr, f, "__defaults__"), read)
         if code.co_kwonlyargcount and (defaults := read(getattr, f, "__kwdefaults__")):
             copy.__kwdefaults__ = {name: self._copy(read(defaults.get, name), read) for name in defaults}

@@ -10,7 +10,7 @@ from math import gcd
 
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.registry import protocol
-from engine.run.setup.engine_choice import Code
+from engine.run.setup.engine_choice import EVENTS_NEEDED, Code, Place
 from engine.run.setup.setup import HAS_NUMBA, Setup
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.grid import Sweep
@@ -35,14 +35,18 @@ def code_name(sweep: Sweep, run: int) -> str:
 
 def uses_compiled_code(sweep: Sweep, run: int) -> bool:
     """Return whether `auto` chooses the compiled engine for this run, and for all runs that need the same code."""
+    place = _place(sweep, run)
+    return place is not None and (place in ("loaded", "cached") or compiling_pays(sweep, run))
+
+
+def _place(sweep: Sweep, run: int) -> Place | None:
+    """Return the cache state of this run's code, or None if the run cannot be compiled."""
     try:
         scenario = load_scenario(sweep.as_written(run))
         spec = protocol(scenario.protocol.name)
     except ScenarioError:
-        return False
-    if not (spec.compiled and HAS_NUMBA):
-        return False
-    return Code.of(spec, scenario.radio).place() != "missing" or compiling_pays(sweep, run)
+        return None
+    return Code.of(spec, scenario.radio).place() if spec.compiled and HAS_NUMBA else None
 
 
 def compiling_pays(sweep: Sweep, run: int) -> bool:
@@ -56,11 +60,12 @@ def compiling_pays(sweep: Sweep, run: int) -> bool:
     alike = [other for other in tried if code_name(sweep, other) == name] or [run]
     samples = alike[:: -(-len(alike) // MAX_SET_UP)]
     runs_per_sample = sweep.runs * len(alike) / count / len(samples)
+    share = EVENTS_NEEDED["edited"] / EVENTS_NEEDED["missing"] if _place(sweep, run) == "edited" else 1
     events = 0.0
     for sample in samples:
         with suppress(ScenarioError, ProtocolBug, MemoryError):  # such a run fails at once
             events += runs_per_sample * _events(sweep, sample)
-        if events > COMPILING_EVENTS:
+        if events > share * COMPILING_EVENTS:
             return True  # without setting up more runs, which is slow for large networks
     return False
 

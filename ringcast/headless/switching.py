@@ -32,7 +32,7 @@ from ringcast.headless.unwatched import needs_layout, start_run
 
 EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}
 """Events between two updates of the progress line."""
-READY_S: dict[Place, float] = {"loaded": 0.1, "cached": 0.5, "missing": 10.0}
+READY_S: dict[Place, float] = {"loaded": 0.1, "cached": 0.5, "edited": 1.5, "missing": 10.0}
 """About how long the compiled engine needs to get ready, on a machine that needs `_PROBE_S` for `_slowness`."""
 _PROBE_S = 0.0025
 BACKGROUND_S = 4.0
@@ -164,14 +164,14 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
     """Return the same scenario as a new compiled run if switching engines saves time, and otherwise None.
 
     `left_s` is the time that the interpreted run is expected to need still. `code` identifies the compiled code, which
-    is "loaded", "cached" on disk or "missing"; `READY_S` says how long the compiled engine needs in each case.
+    is "loaded", "cached" on disk, "edited" or "missing"; `READY_S` says how long the compiled engine needs in each case.
 
     This may start a compiler process in the background. Raises: OutsideSubset, ScenarioError
     """
     if left_s <= READY_S["loaded"]:
         return None
     left_s /= _slowness()
-    if (availability := code.place()) != "missing":
+    if (availability := code.place()) in ("loaded", "cached"):
         if left_s <= READY_S[availability]:
             return None
         # If the cache lacks the code after all, `_refuse` aborts the set-up, and the code counts as missing.
@@ -190,7 +190,7 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
         with suppress(OSError):
             _compilers[code] = _start_compiler(run.scenario)
     # Keep interpreting if compiling would take longer than the rest of the run, or a background compiler is at work.
-    if left_s <= READY_S["missing"] or (code in _compilers and _compilers[code].poll() is None):
+    if left_s <= READY_S[code.place()] or (code in _compilers and _compilers[code].poll() is None):
         return None
     clear_progress()
     return start_run(run.scenario, "none", "compiled", "engine", causes=run.records_causes)

@@ -4,6 +4,7 @@ The engine has no clock, so it compares estimated numbers of events. `ringcast.h
 corrects the choice during a run and in a loop of runs.
 """
 
+import os
 import sys
 from collections import Counter
 from contextlib import suppress
@@ -15,13 +16,20 @@ from engine import ENGINE_VERSION
 from engine.core.declare import ProtocolSpec
 from engine.radios.radio import Radio
 
-Place = Literal["loaded", "cached", "missing"]
-"""The cache state of a protocol's machine code: in this process, on the disk, or not compiled yet."""
+Place = Literal["loaded", "cached", "edited", "missing"]
+"""The cache state of a protocol's machine code: in this process, on the disk, on the disk apart from a plug-in's edited
+rules, or not compiled yet."""
 
-EVENTS_NEEDED: dict[Place, int] = {"loaded": 4_000, "cached": 100_000, "missing": 5_000_000}
+EVENTS_NEEDED: dict[Place, int] = {
+    "loaded": 4_000,
+    "cached": 100_000,
+    "edited": 750_000,
+    "missing": 5_000_000,
+}
 """The interpreted engine simulates about so many events while the compiled engine gets ready."""
 MOST_CODES = 100
-"""A long-lived process may see any number of edited protocols, so it counts the events of only so many."""
+"""A long-lived process may see any number of edited protocols, so it counts the events of only so many. A folder of the
+cache keeps as many marker files."""
 
 _loaded: set[Code] = set()
 _interpreted: Counter[Code] = Counter()
@@ -36,20 +44,40 @@ class Events(NamedTuple):
 
 
 class Code(NamedTuple):
-    """Identifies the machine code for a protocol and a kind of radio. `digest` is the hash of a plug-in's source."""
+    """Identifies the machine code for a protocol and a kind of radio.
+
+    `digest` is the hash of a plug-in's source. `outline` has the names that it declares, which decide whether it shares
+    its event loop with another version.
+    """
 
     protocol: str
     digest: str
     shares_medium: bool
+    outline: tuple[object, ...] = ()
 
     @classmethod
     def of(cls, spec: ProtocolSpec, radio: Radio) -> Code:
         """Return the identifier of the machine code that simulates this protocol with this radio."""
-        return cls(spec.name, spec.origin.digest if spec.origin else "", radio.shares_medium)
+        if spec.origin is None:
+            return cls(spec.name, "", radio.shares_medium)
+        tuples = (*(layer.state for layer in spec.layers), *spec.message_types)
+        outline = (
+            *(getattr(x, "_fields", None) for x in tuples),
+            *(p.name for p in spec.all_params()),
+            *(len(layer.every) for layer in spec.layers),
+        )
+        return cls(spec.name, spec.origin.digest, radio.shares_medium, outline)
+
+    @property
+    def _loop(self) -> Code:
+        """The identifier that all versions with the same event loop share."""
+        return self._replace(protocol="", digest="") if self.outline else self
 
     def place(self) -> Place:
-        """Return the cache state of the code. "cached" is only a hint, because the exact answer needs numba."""
-        return "loaded" if self in _loaded else "cached" if self._notes() else "missing"
+        """Return the cache state of the code. "cached" and "edited" are hints, as the exact answer needs numba."""
+        if self in _loaded:
+            return "loaded"
+        return "cached" if self._notes() else "edited" if self.outline and self._loop._notes() else "missing"
 
     def pays(self, events: Events) -> bool:
         """Return whether the compiled engine finishes a run of these events sooner.
@@ -64,7 +92,7 @@ class Code(NamedTuple):
         if events.most + _interpreted[self] <= EVENTS_NEEDED["cached"]:
             return False  # without a look at the disk
         _interpreted.pop(self, None)
-        return events.least > EVENTS_NEEDED["missing"] or self.place() == "cached"
+        return (place := self.place()) == "cached" or events.least > EVENTS_NEEDED[place]
 
     def note_interpreted(self, events: Events) -> None:
         """Record that a run is interpreted, so that a series of short runs can justify loading the code."""
@@ -78,7 +106,10 @@ class Code(NamedTuple):
         if self not in _loaded:
             _loaded.add(self)
             with suppress(OSError):
-                (folder / self._note_name()).touch()
+                for code in (self, self._loop):
+                    (folder / code._note_name()).touch()
+                for note in sorted(folder.glob("*.ready"), key=os.path.getmtime)[:-MOST_CODES]:
+                    note.unlink()
 
     def note_missing(self) -> None:
         """Record that the code must be compiled again because it is outdated or damaged, and delete its marker files."""

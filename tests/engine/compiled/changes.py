@@ -169,7 +169,7 @@ def keys(rules, numbers):
     for n in numbers:
         for kind in CHANGES:
             change(rules, [kind], n)
-            yield stack_of(spec, ()).place.name
+            yield " ".join(place.name for place in stack_of(spec, ()).places)
 
 
 def runs(rules, numbers, groups=(CHANGES,)):

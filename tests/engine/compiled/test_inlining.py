@@ -3,8 +3,7 @@
 import numba
 import numpy as np
 import pytest
-from numba.core.codegen import JITCodeLibrary
-from numba.core.lowering import BaseLower
+from numba.core.codegen import JITCodeLibrary, JITCPUCodegen
 from numba.extending import register_jitable
 
 from engine.compiled import cache, inlining
@@ -22,7 +21,7 @@ def test_numba_is_not_patched_if_its_version_is_unknown_or_a_method_is_missing(m
     with monkeypatch.context() as other:
         other.setattr(numba, "__version__", "0.61.0")
         assert inlining._find_originals() == {}
-    monkeypatch.delattr(BaseLower, "create_cfunc_wrapper")
+    monkeypatch.delattr(JITCPUCodegen, "set_env")
     assert inlining._find_originals() == {}
 
 

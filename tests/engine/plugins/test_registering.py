@@ -83,12 +83,15 @@ def test_line_endings_and_a_byte_order_mark_do_not_change_the_hash_of_a_plug_in(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("as_file", [True, False])
-@pytest.mark.parametrize("change", [("% 256", "% 128"), ('[int], "256"', '[int], "512"')])
+@pytest.mark.parametrize(
+    "change", [("% 256", "% 128"), ("    since:", "    n: Annotated[Table[int], '1']\n    since:")]
+)
 def test_editing_a_plug_in_changes_its_hash_the_sweep_id_and_the_compile_cache_key(tmp_path, as_file, change):
     def identity(file):
-        """Register the plug-in, and return its hash, the sweep's id and the cache folder of its compiled code."""
+        """Register the plug-in, and return its hash, the sweep's id and the cache folders of its compiled code."""
         register(file if as_file else runpy.run_path(str(file), run_name="cell")["PROTOCOL"])
-        return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), stack_of(protocol("my-flood"), ()).place
+        places = tuple(stack_of(protocol("my-flood"), ()).places)
+        return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), places
 
     first = identity(written(tmp_path))
     assert identity(written(tmp_path, name="copy.py")) == first
