@@ -21,6 +21,7 @@ from engine.core.errors import ScenarioError
 
 JAVA_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:cds*=off"
 """Spark's processes start, plan and move rows. Optimising their code would cost more time than it saves."""
+LOG_OPTION = f"-Dlog4j2.configurationFile={Path(__file__).absolute().with_name('log4j2.properties').as_uri()}"
 MIN_VERSION = 17
 """Spark 4 needs Java 17 or newer."""
 MAX_VERSIONS = {"4.0": 21, "4.1": 21}

@@ -7,7 +7,6 @@ The defaults suit the small queries of the command line and the server. A user's
 import os
 import sys
 from collections.abc import Mapping
-from pathlib import Path
 from typing import Any
 
 lazy from pyspark import SparkConf, SparkContext
@@ -17,7 +16,7 @@ lazy from pyspark.sql.connect.client.retries import DefaultPolicy
 from engine.core.errors import ScenarioError
 from spark_batch.spark.access import protect
 from spark_batch.spark.errors import without_tokens
-from spark_batch.spark.java import java_home, java_options, locale_variables
+from spark_batch.spark.java import LOG_OPTION, java_home, java_options, locale_variables
 from spark_batch.spark.masters import is_local, is_on_this_machine
 
 type Started = SparkSession | SparkContext
@@ -86,12 +85,11 @@ def start_own(master: str, conf: Mapping[str, str]) -> Started:
     if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
         slots = master.removeprefix("local").strip("[]") or "1"
         master = f"local[{slots},{MAX_TRIES}]"
-    log_config_uri = (Path(__file__).absolute().parent / "log4j2.properties").as_uri()
     settings = {
         "spark.master": master,
         "spark.app.name": "ringcast",
         "spark.driver.memory": "900m",
-        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile={log_config_uri} {java_options()}",
+        "spark.driver.extraJavaOptions": f"{LOG_OPTION} {java_options()}",
         "spark.ui.showConsoleProgress": "false",
     }
     if is_local(master):

@@ -20,7 +20,7 @@ lazy from pyspark.sql import SparkSession
 
 from engine.core.errors import ScenarioError
 from spark_batch.spark import launch
-from spark_batch.spark.java import class_archive, quoted, spark_home
+from spark_batch.spark.java import LOG_OPTION, class_archive, quoted, spark_home
 from spark_batch.spark.masters import check_master, is_local, is_on_this_machine
 from spark_batch.spark.session import DEFAULT_MASTER, Session, connect
 
@@ -114,8 +114,7 @@ def _java_options() -> str:
     options = [LATE_COMPILING, "-Dspark.ui.showConsoleProgress=false"]  # a sweep has its own progress bar
     log_configs = Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf").glob("log4j2*")
     if all(file.suffix == ".template" for file in log_configs):  # every Spark comes with a template
-        log_config = Path(__file__).absolute().with_name("log4j2.properties")
-        options.append(f"-Dlog4j2.configurationFile={log_config.as_uri()}")
+        options.append(LOG_OPTION)
     if class_archive().exists():
         options += ["-Xlog:cds*=off", quoted(f"-XX:SharedArchiveFile={class_archive()}")]
     return " ".join(options)
