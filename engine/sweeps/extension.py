@@ -98,7 +98,8 @@ def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
 
 def sharing_with(earlier: Sweep, sweep: Sweep) -> Sweep:
     """Return the sweep with the rivals that only `earlier` has in `shared_with`, if they may decide its times or area."""
-    listed, before = {}, {tuple(c.path for c in x.columns): x for x in earlier.sharing(0)[0].axes}
+    listed: dict[str, object] = {}
+    before = {tuple(c.path for c in x.columns): x for x in earlier.sharing(0)[0].axes}
     # A worker lacks the plug-ins that the sweep has dropped, so they cannot decide anything.
     dropped = [dump(name) for name in earlier.plugins.keys() - sweep.plugins.keys()]
     for axis in filter(is_of_rivals, sweep.axes):

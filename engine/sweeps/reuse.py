@@ -208,7 +208,8 @@ class Reuse:
         (earlier, before), (sweep, now) = _group(self.earlier, old), _group(self.sweep, new)
         if (before, now) in self._same_times:
             return self._same_times[before, now]
-        then, times, found = earlier.shared_times, sweep.shared_times, None
+        then, times = earlier.shared_times, sweep.shared_times
+        found: bool | None = None
         if not (then.may_differ(before) or times.may_differ(now)):
             if self._has_same_code or automatic is None:
                 return True

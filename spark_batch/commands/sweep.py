@@ -70,8 +70,10 @@ def run(args: Namespace) -> int:
         return 0
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
-    check_transfer(sweep)
     folder = open_folder(args.out)
+    # Trying the plug-ins takes a process, which a folder that has all runs does not need.
+    if is_new := not folder.exists("sweep.json"):
+        check_transfer(sweep)
     sweep = with_recorded_values(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         # Results of another engine version cannot be continued, but a complete sweep can still be reported.
@@ -85,6 +87,8 @@ def run(args: Namespace) -> int:
             keep_goal(folder, sweep.goal)
             Job(None, folder, "sweep").play()
             return _report(sweep, folder)
+        if not is_new:
+            check_transfer(sweep)
         return _play(sweep, folder, args)
 
 
