@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
-from engine.sweeps.metrics import FAMILIES
+from engine.sweeps.families import FAMILIES
 from ringcast._plot_drawings import PLAIN, Drawing, Means, Stacks
 from ringcast._plot_layout import Layout
 from ringcast.research.plots import style_axes

@@ -17,7 +17,8 @@ from matplotlib.transforms import offset_copy
 
 from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.costs import LAYERS
-from engine.sweeps.metrics import FAMILIES, declaration
+from engine.sweeps.families import STACKED
+from engine.sweeps.metrics import declaration
 from ringcast._plot_layout import Digits, Layout
 
 PLAIN: dict[str, Any] = {"parse_math": False, "usetex": False}
@@ -26,7 +27,6 @@ COLOURS = ("#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#5
 """Okabe and Ito's colours for colour-blind readers, without yellow."""
 MARKERS, DASHES = "os^DvP<X>h", ("-", "--", "-.", ":")
 HATCHES = ("", "////", "....", "\\\\\\\\", "xxxx", "||||", "oo", "----", "++", "**")
-PARTS = {"missed_by": {name: cause.title for name, cause in CAUSES.items()}, "bytes_for": LAYERS}
 
 
 class Mean(NamedTuple):
@@ -51,7 +51,7 @@ class Drawing:
         self.notes: dict[str, None] = {}
         known = summary.fillna({"unhealed": 0})[["point", "metric", *Mean._fields]]
         self.means = {(point, name): Mean(*rest) for point, name, *rest in known.itertuples(index=False)}
-        self.total = FAMILIES[metric][0] if metric in FAMILIES else metric
+        self.total = STACKED[metric].total if metric in STACKED else metric
         self.unit, self.factor = _unit(declaration(self.total).unit, summary["mean"].abs().max())
 
     def draw(self, panel: Axes, digits: Digits) -> None:
@@ -176,7 +176,7 @@ class Stacks(Drawing):
 
     def __init__(self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int]) -> None:
         super().__init__(layout, metric, summary, starred)
-        self.xs, self.is_share = layout.along(layout.x), "expected" in FAMILIES[metric]
+        self.xs, self.is_share = layout.along(layout.x), STACKED[metric].whole is not None
         occurring = set(summary.loc[summary["mean"] > 0, "metric"])
         # A part keeps its style in all figures, and a layer has the style of the cause with its name.
         styles = dict(zip(CAUSES, zip(cycle(COLOURS), cycle(HATCHES)), strict=False))
@@ -184,7 +184,7 @@ class Stacks(Drawing):
         styles |= {name: next(spare) for name in LAYERS if name not in CAUSES}
         self.parts = {
             f"{metric}.{name}": (title, *styles[name])
-            for name, title in PARTS[metric].items()
+            for name, (title, _) in STACKED[metric].parts.items()
             if f"{metric}.{name}" in occurring
         }
         self.height = max(0.9 + 0.3 * len(self.xs), 0.22 * len(self.parts))

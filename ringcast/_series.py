@@ -20,7 +20,8 @@ from engine.run.measure.percentiles import check_percentile, delay_percentiles
 from engine.run.measure.replay import check_same
 from engine.run.records.deliveries import made_between
 from engine.run.run import Run
-from engine.sweeps.metrics import FAMILIES, measured, metrics_of, spelt_out
+from engine.sweeps.families import FAMILIES
+from engine.sweeps.metrics import measured, metrics_of, spelt_out
 from ringcast._messages import warn
 from ringcast._recording import Recording, interval_starts, need_recording
 from ringcast.headless.replay import restarted
