@@ -280,7 +280,7 @@ def _plugin_problem(sweep: Sweep, name: str) -> Problem | None:
             "the plug-in as it was swept: restart the server with --plugin FILE.py, or call ringcast.register before "
             f"show(), and reload this page. read_sweep(…).plugins has the stored source of {name}"
         )
-        return Problem(**error.as_dict() | {"allowed": allowed})
+        return Problem.model_validate(error.as_dict() | {"allowed": allowed})
     return None
 
 
