@@ -16,9 +16,11 @@ import pytest
 from pyspark import cloudpickle
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Plan
+from engine.registry import register
+from engine.sweeps import Plan, load_sweep
 from spark_batch.commands.cluster import SECRET_FILE, Cluster
-from spark_batch.executor import shipping, tasks
+from spark_batch.executor import plugins, shipping, tasks
+from tests.engine.plugins.support import GRID, written
 from tests.engine.support import long_unless
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.spark.ports import demands_secret
@@ -45,12 +47,14 @@ exec '{python}' "$@"
 """
 ON_A_WORKER = """
 import pickle, sys
-install, program, document = pickle.load(sys.stdin.buffer)
+install, program, plugins, document = pickle.load(sys.stdin.buffer)
 install(program)
 from engine.core.medium.medium import __file__ as file
 assert file.startswith(sys.path[0]), file
 from numba.core.event import install_recorder
+from spark_batch.executor.plugins import adopt
 from spark_batch.executor.worker_state import load_code, parse_sweep
+adopt(plugins)
 with install_recorder("numba:compile") as compiled:
     load_code(parse_sweep(document))
 print(len(compiled.buffer))
@@ -193,12 +197,16 @@ def _twins(driver: Path) -> list[dict]:
     return [e for e in ended if e["Task Info"]["Speculative"] and e["Task End Reason"]["Reason"] == "Success"]
 
 
-def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: Path) -> None:
-    program = tasks.ship(json.dumps(sweep().plain))
+@pytest.mark.usefixtures("own_registry")
+@pytest.mark.parametrize("is_plugin", [False, True])
+def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: Path, is_plugin: bool) -> None:
+    register(written(tmp_path))
+    of = load_sweep({"version": 1, "base": GRID, "method": "compiled"}) if is_plugin else sweep()
+    program = tasks.ship(document := json.dumps(of.plain))
     assert program.compiled
     done = subprocess.run(
         [sys.executable, "-P", "-c", ON_A_WORKER],
-        input=cloudpickle.dumps((shipping.install, program, json.dumps(sweep().plain))),
+        input=cloudpickle.dumps((shipping.install, program, plugins.pack(document), document)),
         env=os.environ | {"TMPDIR": str(tmp_path)},
         capture_output=True,
         check=False,
