@@ -112,7 +112,7 @@ it('a single point has its interval in the headline', async () => {
 it('the reference may be on any axis', async () => {
   const { spec, headline } = await chart('relative.workload.subscribers=1')
   expect(rounded(...spec.dots.slice(6).map(({ y }) => y))).toEqual([187.5, 350, -87.5, 337.5, 675, 0])
-  expect(headline).toContain(`${NAME} 1 subscribers: 10 subscribers is between +150 % and +338 %`)
+  expect(headline).toContain(`${NAME} 1 subscribers: with 10 subscribers it is between +150 % and +338 %`)
 })
 
 it('a chart of the reference alone says so', async () =>

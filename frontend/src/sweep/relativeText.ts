@@ -1,7 +1,7 @@
 /** Writes the headline and the notes of a chart whose values are relative to a reference. */
 import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
-import { answer, type Answer } from './answer'
+import { answer, where, type Answer } from './answer'
 import { numberAt, valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
 import { differenceText, mean, meanTexts } from './intervals'
@@ -19,6 +19,10 @@ const withoutReference = (cells: readonly Cell[], { indexOf, at }: Relative): Ce
 const comparisonOf = ({ point }: Cell, { comparisons }: Relative): Comparison => comparisons.get(point)!
 
 const rivalOf = ({ point }: Cell, { dim, indexOf }: Relative): string => valueName(dim, indexOf(point))
+
+/** Names a rival as the subject of a clause: "PSVR", but "with 6 subscribers it". */
+const subjectOf = (cell: Cell, relative: Relative): string =>
+  relative.dim.numeric ? `${where(relative.dim, [relative.indexOf(cell.point)])} it` : rivalOf(cell, relative)
 
 /** Returns whether the pairs leave open if a point differs from the reference. Equal runs do not. */
 function isOpen({ difference: { ci95_low: low, ci95_high: high } }: Comparison): boolean {
@@ -83,7 +87,7 @@ function differences(cells: readonly Cell[], relative: Relative): string {
     const { mean: value, ci95_high: high } = differenceOf(largest)
     const half = high === null || rest.length ? null : high - value!
     const amount = `${rest.length ? 'up to ' : ''}${differenceText(size(largest), half, relative.recorded)}`
-    return `${rivalOf(largest, relative)} is ${value! < 0 ? 'lower' : 'higher'} by ${amount}`
+    return `${subjectOf(largest, relative)} is ${value! < 0 ? 'lower' : 'higher'} by ${amount}`
   })
   const unnamed = rivals.length - clauses.length
   if (unnamed) clauses.push(`${count(unnamed)} more ${unnamed === 1 ? 'differs' : 'differ'} less`)
@@ -127,7 +131,7 @@ function percentages(
   const along = isTrend ? ` as ${x.noun} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}` : ''
   return lines.length > MOST_RIVALS
     ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
-    : andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
+    : andList(lines.map((line) => `${subjectOf(line[0]!, relative)} ${range(line)}`)) + along
 }
 
 /** Defines the values of the chart. */
