@@ -44,7 +44,7 @@ def version_file(folder: Folder, version: int, name: str) -> bytes:
 def read_version(folder: Folder, version: int) -> tuple[Sweep, pa.Table]:
     """Return an earlier version, and its rows in order, whichever version now holds them. Raises: ScenarioError"""
     versions = _versions(folder)
-    if type(version) is bool or not isinstance(version, int | np.integer) or version not in versions:
+    if isinstance(version, bool) or not isinstance(version, int | np.integer) or version not in versions:
         allowed = (
             f"one of {', '.join(map(str, versions))}, or None" if versions else "None, for the present sweep"
         )

@@ -59,7 +59,7 @@ def test_pruning_the_cache_of_compiled_code_keeps_the_users_files(tmp_path, fore
 def test_writing_the_java_wrapper_script_keeps_the_users_files(tmp_path, foreign, monkeypatch):
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     foreign("java/bin/java")
-    assert "/another/java" in (java._wrap(tmp_path / "another/java") / "bin/java").read_text()
+    assert "/another/java" in (java._wrap(tmp_path / "another/java", 25) / "bin/java").read_text()
 
 
 def test_evicting_and_clearing_prepared_runs_keeps_the_users_files(tmp_path, foreign):

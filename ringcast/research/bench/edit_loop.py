@@ -92,7 +92,11 @@ def on_the_command_line(version: Version) -> Took:
 
 def in_a_session(version: Version) -> Took:
     """Time the loop with `register`, `sweep` and `read_sweep`, in a process whose Spark session stays open."""
-    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL}
+    pipes: dict[str, Any] = {
+        "stdin": subprocess.PIPE,
+        "stdout": subprocess.PIPE,
+        "stderr": subprocess.DEVNULL,
+    }
     with version.start(script=SESSION, bufsize=0, **pipes) as process:
 
         def sweep(plugin: str, out: str) -> Took:

@@ -68,7 +68,7 @@ def test_the_java_wrapper_script_works_with_special_characters_in_paths(tmp_path
     (tmp_path / NAME).mkdir()
     (program := tmp_path / NAME / "java").write_text('#!/bin/sh\necho "$@"\n')
     program.chmod(0o755)
-    assert subprocess.check_output([java._wrap(program) / "bin/java", "-version"]) == b"-version\n"
+    assert subprocess.check_output([java._wrap(program, 25) / "bin/java", "-version"]) == b"-version\n"
 
 
 @pytest.fixture(scope="module")
