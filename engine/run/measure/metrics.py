@@ -217,8 +217,8 @@ class Metric(NamedTuple):
     """When rivals are not comparable by the metric, each with the metric to use instead. The first that applies counts."""
     barred_by: tuple[Bar, ...] = ("reach", "postponement")
     """What keeps a value from winning, or qualifies its win; see `Bar`. The default suits a cost that ends with the run."""
-    measures_deliveries: bool = False
-    """Whether a goal's bound on the metric says how many deliveries are enough, and so replaces the rule on reach."""
+    measures_deliveries: Literal["all", "reachable"] | None = None
+    """For which subscribers a lower bound on the metric says what is enough, and so replaces the rule on reach."""
     by_losses: bool = False
     """Whether it is a share whose best value is 1. Near 1, two values are close only if what they lack is close."""
 
@@ -432,13 +432,13 @@ METRICS = (
         counted=False,
         help="The share of expected deliveries that took place. A delivery is expected if the subscriber was reachable.",
         covers="publications", moment="undelivered", says="The delivery ratio was {}.", barred_by=("reachability",),
-        measures_deliveries=True, by_losses=True,
+        measures_deliveries="reachable", by_losses=True,
     ),
     Metric(
         "delivery_of_published", "delivery ratio of all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
         help="The share of all subscribers that were reached, counting unreachable subscribers too.",
-        covers="publications", moment="unreceived", barred_by=(), measures_deliveries=True, by_losses=True,
+        covers="publications", moment="unreceived", barred_by=(), measures_deliveries="all", by_losses=True,
     ),
     Metric(
         "delivery_of_routed", "delivery ratio of known subscribers", "Outcome", "more",
@@ -639,7 +639,7 @@ METRICS = (
     Metric(
         "missed", "missed deliveries", "Outcome", "less", _tally("missed"),
         help="Expected deliveries for which no copy of the publication is left.", covers="publications",
-        moment="missed", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY, measures_deliveries=True,
+        moment="missed", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
     ),
     Metric(
         "missed_by", "missed deliveries ({})", "Outcome", "less",
@@ -669,7 +669,7 @@ METRICS = (
     Metric(
         "delivered", "deliveries to reachable subscribers", "Outcome", "more", _tally("delivered"),
         covers="publications", moment="undelivered", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
-        measures_deliveries=True,
+        measures_deliveries="all",
     ),
     Metric(
         "subscribed", "publication–subscriber pairs", "Outcome", "", _tally("subscribed"), covers="publications",
@@ -677,7 +677,7 @@ METRICS = (
     ),
     Metric(
         "received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications",
-        moment="unreceived", obstacles=((DURATION, "delivery_of_published"),), barred_by=(), measures_deliveries=True,
+        moment="unreceived", obstacles=((DURATION, "delivery_of_published"),), barred_by=(), measures_deliveries="all",
     ),
     Metric(
         "routed", "publication–subscriber pairs that brokers knew", "Outcome", "", _tally("routed"), of_routed=True,

@@ -6,7 +6,8 @@ It ties with the remaining rivals if they have met the bounds, and their interva
 Nobody wins if every choice has missed a bound. Anything else is open, because more seeds could change it.
 
 An *obstacle* counts as a missed bound, so that nothing wins by failing or by doing less. One obstacle is the rule on
-reach, unless the goal itself bounds the deliveries. That rule compares only the choices that are otherwise able to win.
+reach. It compares the choices that miss no bound, including those with another obstacle. A bound on deliveries replaces
+that rule, but only for the subscribers that its metric counts.
 """
 
 from collections.abc import Iterable, Sequence
@@ -18,7 +19,7 @@ from engine.run.measure.reach import Reach, Standing, recovery_standings, standi
 from engine.sweeps.decision.answer import BoundState, DecisionBound, DecisionEstimate, Verdict
 from engine.sweeps.decision.estimates import judged, lacks_runs, mean_of
 from engine.sweeps.decision.evidence import Evidence, Sample
-from engine.sweeps.goal import GoalBound, SweepGoal
+from engine.sweeps.goal import SweepGoal
 from engine.sweeps.metrics import declaration
 
 MARGIN = 0.05
@@ -42,16 +43,20 @@ class Candidate:
     cost: float
     """The mean with the sign that makes less better; infinite if there is no mean."""
     standing: Standing | None = None
-    """None if the choice is out before the rule on reach applies."""
+    """None if the choice misses a bound."""
     may_be_barred: bool = False
     """Whether its reach is too low only beside choices that may yet miss a bound."""
 
     @property
+    def misses_bound(self) -> bool:
+        return any(bound.state == "missed" for bound in self.bounds)
+
+    @property
     def state(self) -> BoundState:
-        states = {bound.state for bound in self.bounds}
-        if self.obstacle or "missed" in states:
+        if self.obstacle or self.misses_bound:
             return "missed"
-        return "unclear" if "unclear" in states or self.mean.value is None or self.may_be_barred else "met"
+        is_unclear = any(bound.state == "unclear" for bound in self.bounds)
+        return "unclear" if is_unclear or self.mean.value is None or self.may_be_barred else "met"
 
 
 class Ruling(NamedTuple):
@@ -79,31 +84,29 @@ def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) 
         bounds = [judged(bound, sample) for bound in goal.bounds]
         cost = inf if mean.value is None else _sign(goal) * mean.value
         found.append(Candidate(k, name, point, sample, mean, bounds, reach, obstacle, cost))
-    sure = _standings([x for x in found if x.state == "met"], goal)
-    for x, standing in _standings([x for x in found if x.state != "missed"], goal).items():
+    sure = _standings([x for x in found if all(bound.state == "met" for bound in x.bounds)], goal)
+    for x, standing in _standings([x for x in found if not x.misses_bound], goal).items():
         x.standing = standing
-        if standing["is_starred"]:
+        if standing["is_starred"] and not x.obstacle:
             x.may_be_barred = x in sure and not sure[x]["is_starred"]
             x.obstacle = None if x.may_be_barred else "reach"
     return found
 
 
 def _standings(rivals: Sequence[Candidate], goal: SweepGoal) -> dict[Candidate, Standing]:
-    """Apply the rule on reach. A bound on deliveries leaves its caveats, and its star for a network that falls apart."""
+    """Apply the rule on reach. A bound on deliveries leaves its caveats, and its stars for what the bound cannot see."""
     bars, reaches = declaration(goal.metric).barred_by, [x.reach for x in rivals]
     usual, of_recovery = standings(reaches), recovery_standings(reaches)
     found = [standing_for(bars, x, of_recovery[k] if of_recovery else None) for k, x in enumerate(usual)]
-    if any(map(_demands_deliveries, goal.bounds)):
+    if bounded := {declaration(x.metric).measures_deliveries for x in goal.bounds if x.at_most is None} - {
+        None
+    }:
+        by_reachable = standings([Reach(x.reachable) for x in reaches])
         for k, of_nodes in enumerate(standings([Reach(connected=x.connected) for x in reaches])):
-            found[k]["is_starred"] = False
+            found[k]["is_starred"] &= "all" not in bounded and by_reachable[k]["is_starred"]
             if (standing := standing_for(bars, of_nodes))["is_starred"]:
                 found[k] = standing
     return dict(zip(rivals, found, strict=True))
-
-
-def _demands_deliveries(bound: GoalBound) -> bool:
-    metric = declaration(bound.metric)
-    return metric.measures_deliveries and (bound.at_most is None) == (metric.better == "more")
 
 
 def rule(found: Sequence[Candidate], goal: SweepGoal, *, is_complete: bool) -> Ruling:

@@ -29,7 +29,7 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
     if (runs := sum(x.sample.runs for x in ranked)) < seeds * len(ranked):
         return f"only {runs:,} of {plural(seeds * len(ranked), 'run')} have finished"
     if ruling.verdict == "nobody":
-        if all(_misses_bound(x) for x in ranked):
+        if all(x.misses_bound for x in ranked):
             return f"nobody meets {bounds}" + f", but {ranked[0].name} comes closest" * (
                 ranked[0].obstacle is None and len(ranked) > 1
             )
@@ -42,7 +42,7 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
         return _why_open(ruling.contenders, bounds)
     if ruling.runner_up is not None:
         return f"{names[0]} wins, {_lead(ruling, goal)} {ruling.runner_up.name}"
-    is_by_bounds = goal.bounds and all(_misses_bound(x) for x in ranked if x.name != names[0])
+    is_by_bounds = goal.bounds and all(x.misses_bound for x in ranked if x.name != names[0])
     if ruling.verdict == "open":
         doubt = f"may meet {bounds}" if is_by_bounds else f"can win, but it may miss {bounds}"
         return f"only {names[0]} {doubt}"
@@ -60,10 +60,6 @@ def provisional(seeds: int) -> str | None:
     if seeds >= GOAL_SEEDS:
         return None
     return f"The verdict is provisional: {plural(seeds, 'seed')} can miss rare bad runs, so use {GOAL_SEEDS}."
-
-
-def _misses_bound(candidate: Candidate) -> bool:
-    return any(bound.state == "missed" for bound in candidate.bounds)
 
 
 def _lead(ruling: Ruling, goal: SweepGoal) -> str:

@@ -147,7 +147,7 @@ def three_ratios(k, j):
         ({"metric": "delivery_ratio", "at_least": 0.8}, "PSVR"),
         ({"metric": "delivery_ratio", "at_least": 0.8, "share": 0.7}, "PSVR"),
         ({"metric": "received", "at_least": 80}, "PSVR"),
-        ({"metric": "missed", "at_most": 20}, "PSVR"),
+        ({"metric": "missed", "at_most": 20}, "Shen"),
         ({"metric": "delivery_ratio", "at_most": 1}, "Shen"),
         ({"metric": "bytes", "at_most": 1000}, "Shen"),
     ],
@@ -158,6 +158,29 @@ def test_a_bound_that_demands_deliveries_replaces_the_rule_on_reach(bound, winne
     assert outcome(decision) == ("winner", [winner])
     assert [x.choice for x in cell.results if x.is_starred] == [0] * (winner == "Shen")
     assert winner == "Shen" or cell.notes == ["PSVR reaches 86 % of all subscribers, against 100 %."]
+
+
+@pytest.mark.parametrize(
+    "flaw", [{"error": "timeout"}, {"healed_s": None}, {"warnings_by_kind": '{"protocol-check": ""}'}]
+)
+def test_a_rival_with_one_bad_run_still_bars_those_that_deliver_little(flaw):
+    def row(k, j):
+        return {"healed_s": 1 + j, "delivery_ratio": (0.05, 0.05, 1)[j]} | (flaw if (k, j) == (0, 2) else {})
+
+    assert outcome(answer(row, minimise="healed_s")) == ("nobody", [])
+
+
+@pytest.mark.parametrize("goal", [{}, {"maximise": "delivery_ratio"}])
+@pytest.mark.parametrize(
+    ("bound", "winner"), [(ENOUGH, "Shen"), ({"metric": "received", "at_least": 40}, "PSVR")]
+)
+def test_a_bound_on_the_delivery_ratio_does_not_excuse_cutting_subscribers_off(goal, bound, winner):
+    def row(k, j):
+        received, expected = ((50, 50), (97, 100), (96, 100))[j]
+        counts = {"received": received, "expected": expected, "delivery_ratio": received / expected}
+        return counts | {"bytes": 1 + j}
+
+    assert outcome(answer(row, bounds=[bound], **goal)) == ("winner", [winner])
 
 
 def test_a_bound_on_deliveries_does_not_let_a_network_heal_fastest_by_falling_apart():
@@ -189,14 +212,12 @@ CHOICE = st.fixed_dictionaries(
 @settings(max_examples=40)
 @given(
     st.lists(CHOICE, min_size=3, max_size=3),
-    st.sampled_from([{"bytes": 900}, {"error": "timeout"}, {"warnings_by_kind": '{"protocol-check": ""}'}]),
     st.sampled_from([{}, {"minimise": "healed_s"}, {"maximise": "delivery_ratio"}]),
     st.lists(st.just(ENOUGH | {"at_least": 0.8}), max_size=1),
 )
-def test_a_choice_that_is_out_decides_nothing_among_the_others(choices, flaw, goal, bounds):
+def test_a_choice_that_misses_a_bound_decides_nothing_among_the_others(choices, goal, bounds):
     def row(k, j):
-        own = choices[j] | {"bytes": choices[j]["bytes"] + WOBBLE[k]}
-        return own | flaw if j == 2 and (k or "bytes" in flaw) else own
+        return choices[j] | {"bytes": 900 if j == 2 else choices[j]["bytes"] + WOBBLE[k]}
 
     def cell(axis):
         (found,) = answer(row, [axis], [{"metric": "bytes", "at_most": 300}, *bounds], 5, **goal).cells
