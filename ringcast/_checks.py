@@ -21,7 +21,6 @@ from engine.core.promises import Promise
 from engine.documents.field_types import as_whole
 from engine.documents.limits import MAX_SEED
 from engine.plain.protocol import Protocol
-from engine.plugins.option import python_advice
 from ringcast._labels import builtin
 from ringcast._plain import Converter
 from ringcast.headless.check_pool import MAX_PROCESSES, Pool
@@ -80,7 +79,7 @@ def check(
     for name in names:
         if name not in list(Promise):
             raise ScenarioError("promises", name, ", ".join(Promise), "unknown promise")
-    with python_advice(), under_check(protocol) as chosen, progress_bar("check", 1) as bar:
+    with under_check(protocol) as chosen, progress_bar("check", 1) as bar:
 
         def show(progress: CheckProgress) -> None:
             if progress.stage in ("cases", "search"):

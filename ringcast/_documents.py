@@ -9,11 +9,11 @@ lazy import networkx as nx
 
 from backend import examples
 from engine.core.errors import ScenarioError
+from engine.documents.code import REMEDY
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.plugins.loaded_source import changed_files
-from engine.plugins.option import python_advice
 from engine.plugins.parts import own_functions
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
@@ -65,11 +65,6 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
-    with python_advice():
-        return _sweep(source, fields)
-
-
-def _sweep(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")
@@ -126,7 +121,7 @@ def _document(
         tree = parse_json(read_file(name, MAX_DOCUMENT), name)
     except ScenarioError as error:
         # A scenario file that is not JSON may be a network file, so the error says how to pass a network.
-        if what != "scenario" or name.lower().endswith(".json") or "--plugin" in error.allowed:
+        if what != "scenario" or name.lower().endswith(".json") or error.allowed == REMEDY:
             raise
         allowed = f"{error.allowed}; pass a network file as topology={name!r}"
         raise ScenarioError(error.path, error.value, allowed, error.problem) from None

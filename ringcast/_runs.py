@@ -8,7 +8,6 @@ lazy import networkx as nx
 lazy import pandas as pd
 
 from backend import examples as built_in
-from engine.plugins.option import python_advice
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
 from engine.run.measure.warning_list import all_warnings
@@ -41,8 +40,7 @@ def run(
     Issues a UserWarning for each warning of the run, for each note on a file, and if links are selected automatically.
     Raises: ScenarioError
     """
-    with python_advice():
-        played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
+    played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
     if played.run.selected:
         warn(played.run.selection_note)
     for warning in all_warnings(played.run, played.books, after_warmup(played.run)):

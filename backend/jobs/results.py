@@ -24,6 +24,7 @@ from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
+from engine.scenario.spelling import compared_protocols
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.chart_names import SweepNames, chart_names
 from engine.sweeps.damage import DamagedFile
@@ -267,18 +268,18 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         worst_why=row["worst_why"],
         automatic=json.loads(row["automatic"] or "{}"),
         document=public_scenario(document_of_row(row["engine"], document, row["automatic"])),
-        no_replay=_plugin_problem(sweep, name),
+        no_replay=_plugin_problem(sweep, [name, *compared_protocols(document)]),
     )
 
 
-def _plugin_problem(sweep: Sweep, name: str) -> Problem | None:
-    """Return why this server lacks the protocol that a sweep has used, or None. Stored code is never executed."""
+def _plugin_problem(sweep: Sweep, names: list[str]) -> Problem | None:
+    """Return why this server lacks one of these protocols of a sweep, or None. Stored code is never executed."""
     try:
-        sweep.check_plugins([name])
+        sweep.check_plugins(names)
     except ScenarioError as error:
         allowed = (
             "the plug-in as it was swept: restart the server with --plugin FILE.py, or call ringcast.register before "
-            f"show(), and reload this page. read_sweep(…).plugins has the stored source of {name}"
+            f"show(), and reload this page. read_sweep(…).plugins has the stored source of {error.value}"
         )
         return Problem.model_validate(error.as_dict() | {"allowed": allowed})
     return None

@@ -24,7 +24,6 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.plain.protocol import Protocol
 from engine.plugins.classes import is_protocol_class
-from engine.plugins.option import python_advice
 from engine.registry import register
 
 YIELD_EVERY = 64
@@ -79,8 +78,7 @@ class Node:
             raise ScenarioError(
                 "params", repr(params), 'values by name, such as {"hello_s": 0.5}', "not a mapping of names"
             )
-        with python_advice():
-            spec = real_protocol(protocol)
+        spec = real_protocol(protocol)
         self._program, self._settings = configure(spec, params or {}, nodes)
         self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
         self._has_fixed_name = name is not None

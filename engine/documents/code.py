@@ -5,7 +5,9 @@ import re
 from engine.core.errors import ScenarioError
 from engine.documents.wording import Loc
 
-REMEDY = "a document without code; to run a protocol that you trust, load it with --plugin FILE.py"
+LOADERS = "--plugin FILE.py or ringcast.register"
+"""How the command line and Python load a plug-in."""
+REMEDY = f"a document without code; to run a protocol that you trust, load it with {LOADERS}"
 NEVER_RUN = "code in a document is never run"
 _PYTHON = re.compile(r"(?m)^(?:from [\w.]+ import |import [\w.]+|def \w+\(|class \w+[(:])")
 

@@ -27,6 +27,7 @@ from typing import Annotated, Any
 from pydantic import Field, JsonValue, ValidationError
 
 from engine.core.errors import ScenarioError
+from engine.documents.code import LOADERS
 from engine.documents.field_types import Name, Part, Text, Time
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
@@ -204,7 +205,9 @@ def _body(fragment: str) -> bytes:
     """Check a fragment's prefix, characters and checksum, and return its compressed bytes. Raises: ScenarioError"""
     # A prefix such as "c1." marks a link with code, and "s1." a link with a scenario. The number is the format's version.
     if re.match(r"c\d{1,9}\.", fragment, re.ASCII):
-        allowed = "open it in the web UI, download the code there, and run that with --plugin FILE.py if you trust it"
+        allowed = (
+            f"open it in the web UI, download the code there, and load that with {LOADERS} if you trust it"
+        )
         raise ScenarioError(
             "link", _shortened(fragment), allowed, "this link has code, which only a browser runs"
         )

@@ -22,3 +22,13 @@ def respelt(choice: Any) -> Any:
     for rule in _rules if isinstance(choice, Mapping) else ():
         choice = rule(choice)
     return choice
+
+
+def compared_protocols(document: Mapping[str, Any]) -> list[str]:
+    """Return the names of the protocols in a scenario's `compare`. A run needs them too, because it shares their start."""
+    entries, names = document.get("compare"), []
+    for entry in entries if isinstance(entries, list | tuple) else ():
+        match entry:
+            case {"protocol": {"name": str(name)}}:
+                names.append(respelt({"name": name})["name"])
+    return names

@@ -16,7 +16,7 @@ from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_SEED
 from engine.documents.validation import explain
 from engine.documents.wording import one_of
-from engine.registry import plugins_among
+from engine.registry import plugins_among, protocol
 from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.scenario.true_coordinates import with_relative_moves
@@ -164,9 +164,16 @@ def _with_plugins(sweep: Sweep) -> Sweep:
     """Return the sweep with the current source hashes of its plug-ins recorded in its document.
 
     Such a document also lists its metrics, so that the results can be read without the plug-ins.
+    Raises: ScenarioError for an unknown protocol in `compare`, without which the runs could start at other times.
     """
+    for name in sweep.compared_names:
+        try:
+            protocol(name)
+        except ScenarioError as error:
+            problem = f"{error.problem}, whose start the runs would share"
+            raise ScenarioError("base.compare", name, error.allowed, problem) from None
     plain = {key: value for key, value in sweep.plain.items() if key != "plugins"}
-    if plugins := plugins_among(spec.name for spec in sweep.protocols):
+    if plugins := plugins_among(protocol(name).name for name in sweep.needed_names):
         plain = json.loads(
             dump({**plain, "plugins": plugins, "metrics": plain.get("metrics") or sweep.metrics})
         )

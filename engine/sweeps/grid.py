@@ -23,6 +23,7 @@ from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
 from engine.scenario.automatic_radio import kind_settings
 from engine.scenario.scenario import load_scenario
+from engine.scenario.spelling import compared_protocols
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
 from engine.sweeps.former_values import widened
@@ -111,7 +112,7 @@ class Sweep:
                 )
                 raise ScenarioError("plugins", name, allowed, problem)
         # A protocol that the sweep uses but does not list as a plug-in was built in, so it must not be a plug-in here.
-        replaceable_in_use = REPLACEABLE.intersection(self.protocol_names)
+        replaceable_in_use = REPLACEABLE.intersection(self.needed_names)
         for name in plugins_among(replaceable_in_use - self.plugins.keys()):
             if among is None or name in among:
                 problem = f"the sweep used the built-in protocol {name}, which a plug-in now replaces"
@@ -144,6 +145,23 @@ class Sweep:
     def protocol_names(self) -> list[str]:
         """The names of the distinct protocols, which need not be loaded."""
         return list(dict.fromkeys(_protocol_names(self.base, self.columns)))
+
+    @cached_property
+    def compared_names(self) -> list[str]:
+        """The protocols in the scenarios' `compare`. The sweep does not simulate them, but its runs share their start."""
+        own = {"compare": self.base.get("compare")}
+        columns = [c for c in self.columns if c.path.partition(".")[0] == "compare"]
+        first = {c.path: c.at(0) for c in columns}
+        names = []
+        for fields in (first, *(first | {c.path: x} for c in columns for x in c.steps.values or ())):
+            with suppress(ScenarioError):  # the run's row reports the error
+                names += compared_protocols(varied(own, fields))
+        return list(dict.fromkeys(names))
+
+    @property
+    def needed_names(self) -> list[str]:
+        """The names of all protocols on which the rows depend."""
+        return list(dict.fromkeys([*self.protocol_names, *self.compared_names]))
 
     @cached_property
     def protocols(self) -> list[ProtocolSpec]:

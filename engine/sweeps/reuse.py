@@ -1,6 +1,6 @@
 """Finds the runs of one sweep in another sweep, so that their rows can be used again.
 
-Two runs are the same if they have the same scenario and the same source of their plug-in. The scenario consists of what
+Two runs are the same if they have the same scenario and the same source of their plug-ins. The scenario consists of what
 the sweep writes, the seed, and the area and times that the run shares with its rivals. A row is reused if its run is the
 same and it has the wanted metrics. How the two documents came to differ plays no part.
 
@@ -20,7 +20,8 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
 from engine.run.batch import WITHOUT_LOSS, varied
-from engine.scenario.scenario import dump
+from engine.run.setup.pace import pacing_names
+from engine.scenario.scenario import dump, load_scenario
 from engine.sweeps.axes import MAX_VALUES, Axis, Column
 from engine.sweeps.columns import axis_columns, result_columns
 from engine.sweeps.grid import Sweep
@@ -155,6 +156,8 @@ class Reuse:
             name = sweep.protocol_name(new)
             if earlier.plugins.get(name) != sweep.plugins.get(name) or not self._lacks_added_metrics(name):
                 return False
+        if self._changed_compared and self._may_start_differently(new):
+            return False
         pairs = earlier.sharing(old), sweep.sharing(new)
         if pairs[0][0].area_radio(pairs[0][1]) == pairs[1][0].area_radio(pairs[1][1]):
             return True
@@ -162,6 +165,19 @@ class Reuse:
         is_own = all(x.with_area(k * x.repetitions) == x.as_written(k * x.repetitions) for x, k in pairs)
         self.has_other_values |= not is_own
         return is_own
+
+    @cached_property
+    def _changed_compared(self) -> set[str]:
+        """The protocols in the scenarios' `compare` whose source has changed."""
+        before, now = self.earlier.plugins, self.sweep.plugins
+        return {name for name in self.sweep.compared_names if before.get(name) != now.get(name)}
+
+    def _may_start_differently(self, point: int) -> bool:
+        """Return whether a changed protocol in a point's `compare` may decide its times."""
+        with suppress(ScenarioError):
+            scenario = load_scenario(_written(self.sweep, point)).with_radio()
+            return not self._changed_compared.isdisjoint(pacing_names(scenario))
+        return True
 
     @cached_property
     def _added_metrics(self) -> set[str]:

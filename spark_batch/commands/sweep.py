@@ -60,7 +60,7 @@ def run(args: Namespace) -> int:
     text, note = decoded(_read(args.file, args.examples), "sweep")
     sweep = load_sweep(text, "sweep")
     remedy = '{{"name": "{}"}} as a value of the axis protocol, or as the protocol of base'
-    check_used(args.plugin, sweep.protocol_names, remedy)
+    check_used(args.plugin, sweep.needed_names, remedy)
     if note:
         sys.stderr.write(f"warning: {note}\n")
     _print_foreseen(sweep, dry_run=args.dry_run)

@@ -51,6 +51,12 @@ def pace(scenario: Scenario) -> object:
     )
 
 
+def pacing_names(scenario: Scenario) -> set[str]:
+    """Return the compared protocols whose source may change a scenario's times, whatever that source is now."""
+    rivals = map(scenario.of, scenario.compare) if omits_times(scenario) else ()
+    return {x.protocol.name for x in rivals if x.protocol.params or x.radio.shares_medium}
+
+
 def pacing_rivals(scenario: Scenario) -> list[Scenario]:
     """Return the compared runs that may delay or lengthen a scenario's own run. Raises ScenarioError."""
     if not (scenario.compare and omits_times(scenario)):

@@ -1,6 +1,7 @@
 """Tests that no command ignores its --plugin, and that the advice on an unknown protocol fits the interface."""
 
 import json
+from argparse import Namespace
 from dataclasses import replace
 
 import pytest
@@ -8,7 +9,9 @@ import pytest
 import ringcast
 from engine.protocols.psvr import PSVR
 from engine.registry import check_used
+from engine.sweeps import load_sweep
 from ringcast.cli import main
+from spark_batch.commands import sweep as sweep_command
 from tests.engine.plugins.support import GRID, written
 
 pytestmark = pytest.mark.usefixtures("own_registry")
@@ -33,6 +36,32 @@ def test_a_command_that_would_ignore_its_plugin_is_refused(words, remedy, tmp_pa
     assert remedy in capsys.readouterr().err
 
 
+MINE = {"name": "my-flood"}
+
+
+@pytest.mark.parametrize(
+    ("fields", "axes", "is_used"),
+    [
+        ({}, [], False),
+        ({}, [{"path": "protocol.name", "values": ["flooding", "my-flood"]}], True),
+        ({}, [{"path": "protocol", "values": [MINE]}], True),
+        ({"compare": [{"protocol": MINE}]}, [], True),
+        ({}, [{"path": "compare", "values": [[], [{"protocol": {"name": "My Flood"}}]]}], True),
+    ],
+)
+def test_a_sweep_records_each_plugin_that_it_names_and_refuses_any_other(fields, axes, is_used, tmp_path):
+    document = {"version": 1, "base": GRID | {"protocol": {"name": "flooding"}} | fields, "axes": axes}
+    (file := tmp_path / "sweep.json").write_text(json.dumps(document))
+    if is_used:
+        with pytest.raises(ringcast.ScenarioError, match="unknown protocol"):
+            load_sweep(document)
+    ringcast.register(plugin := written(tmp_path))
+    assert list(load_sweep(document).plugins) == ["my-flood"] * is_used
+    # The command asks for its folder after it has accepted the plug-in.
+    with pytest.raises(ringcast.ScenarioError, match="--out" if is_used else "would ignore"):
+        sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin], dry_run=False, out=None))
+
+
 def test_a_plugin_is_used_if_the_chosen_plugin_imports_it(tmp_path):
     lower, upper = tmp_path / "lower.py", tmp_path / "upper.py"
     lower.write_text("import ringcast\nclass Lower(ringcast.Protocol):\n    def publish(self, p): pass\n")
@@ -49,7 +78,7 @@ def test_a_copy_with_only_a_new_name_does_not_keep_the_title_of_its_original():
     assert ringcast.register(replace(PSVR, name="mine", title="Mine"))[0].title == "Mine"
 
 
-def test_the_advice_on_an_unknown_protocol_fits_the_interface(capsys):
+def test_the_advice_on_an_unknown_protocol_covers_python_and_the_command_line(capsys):
     base = {"topology": {"kind": "line", "n": 2}, "protocol": "mine"}
     for call in (
         lambda: ringcast.run(base),
@@ -57,8 +86,7 @@ def test_the_advice_on_an_unknown_protocol_fits_the_interface(capsys):
         lambda: ringcast.check("mine"),
         lambda: ringcast.Node(protocol="mine"),
     ):
-        with pytest.raises(ringcast.ScenarioError, match=r"ringcast\.register") as caught:
+        with pytest.raises(ringcast.ScenarioError, match=r"ringcast\.register"):
             call()
-        assert "--plugin" not in str(caught.value)
     assert main(["run", "--protocol", "mine"]) == 2
     assert "--plugin FILE.py" in capsys.readouterr().err

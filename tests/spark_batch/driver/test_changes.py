@@ -32,6 +32,14 @@ pytestmark = [pytest.mark.slow, support.unequal_reach, pytest.mark.usefixtures("
 
 RIVALS = [axis("protocol.name", "flooding", "my-flood")]
 TWICE = ("net.broadcast(v, m)", "net.broadcast(v, m)\n        net.broadcast(v, m)")
+SLOW = """from dataclasses import replace
+from engine.protocols.psvr import PSVR
+
+def slowed(layer):
+    return replace(layer, params=tuple(p._replace(default={}) if p.name == "hello_s" else p for p in layer.params))
+
+SLOW = replace(PSVR, name="slow", layers=tuple(map(slowed, PSVR.layers)))
+"""
 LOSSES = DOCUMENT["axes"][0]
 
 
@@ -122,6 +130,31 @@ def test_an_edit_of_a_plug_in_repeats_only_its_runs_and_each_version_stays_repro
     shutil.rmtree(out / "earlier-rows/1")
     with pytest.raises(ScenarioError, match="one of 2, 3"):
         ringcast.read_sweep(out, version=1)
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_compared_plug_in_that_decides_the_start_is_stored_and_its_edit_counts(simulated, tmp_path):  # noqa: F811
+    def run_with(hello_s, params, out):
+        """Sweep flooding beside a copy of PSVR with this default hello period, and return the start of the run."""
+        (file := tmp_path / "slow.py").write_text(SLOW.format(hello_s))
+        register(file)
+        base = DOCUMENT["base"] | {"compare": [{"protocol": {"name": "slow", "params": params}}]}
+        base |= {"workload": {"publishers": 1, "subscribers": 2}, "duration_s": None}
+        simulated.clear()
+        play(Folder(out), sweep(1, base={k: x for k, x in base.items() if x}, axes=[], compare=None))
+        return json.loads(support.rows(Folder(out))[0]["automatic"])["workload.start_s"]
+
+    out, timers = tmp_path / "out", {"hello_s": 20}
+    # A written period delays the start by as much as it exceeds the default.
+    assert run_with(20, timers, out) < run_with(1, timers, out)
+    del registry.PROTOCOLS["slow"]
+    results = ringcast.read_sweep(out)
+    with pytest.raises(ScenarioError, match="slow is not loaded"):
+        results.reproduce(0)
+    assert results.reproduce(0, trust_plugins=True).digest == results.rows["digest"][0]
+    # Without parameters, the declaration of a compared protocol has no part in the start.
+    assert run_with(20, {}, tmp_path / "plain") == run_with(1, {}, tmp_path / "plain")
+    assert not simulated
 
 
 @pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
