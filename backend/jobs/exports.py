@@ -1,5 +1,6 @@
 """Streams the finished runs and the statistics of a sweep as CSV or Parquet files. Call these functions in workers."""
 
+import json
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -44,12 +45,13 @@ def export_rows(root: Path, id: str, form: str, own_goal: str | None = None) -> 
             tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
         )
     document = public_sweep(replace(sweep, goal=folders.goal_of(root, id, own_goal)).with_goal)
+    plugins = list(sources.parse(sources.read(folder), sweep).values())
     return parquet.as_parquet(
         tables,
         columns,
         {
             "sweep": dump(document),
-            "plugins": sources.read(folder),
+            "plugins": json.dumps(plugins, indent=1).encode() if plugins else b"",
             "partial": unfinished(sweep, finished).encode(),
         },
     )

@@ -5,8 +5,11 @@ snapshot, as an ordinary sweep without an owner. A folder that has changed gets 
 """
 
 import asyncio
+import os
 import shutil
-from contextlib import suppress
+from collections.abc import Iterable
+from contextlib import ExitStack, suppress
+from itertools import chain
 from pathlib import Path
 
 from backend.jobs import folders
@@ -16,12 +19,13 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from engine.sweeps.damage import checksum
 from engine.sweeps.extension import earlier_files
-from engine.sweeps.folder import SOURCES_FILE
+from engine.sweeps.folder import EARLIER_ROWS, SOURCES_FILE
 from engine.sweeps.stored_goal import GOAL_FILE
 from engine.sweeps.versions import VERSIONS
 
 _MARKS = ("_done", "sweep.json", GOAL_FILE, VERSIONS, "plan.json", SOURCES_FILE)
 """The small files, one of which changes whenever a stored row or a final summary does."""
+_COPIED = (*_MARKS, "summary.json", "rows", "summary.parquet", EARLIER_ROWS)
 ATTEMPTS = 5
 
 
@@ -31,12 +35,27 @@ def key_of(folder: Folder) -> str:
 
 
 def check(folder: Folder, option: str) -> None:
-    """Raise ScenarioError, which names `option`, unless the folder holds a sweep."""
+    """Raise ScenarioError, which names `option`, unless the folder holds a sweep in files of its own."""
+    if folder.local and (link := _first_link(folder.path / name for name in _COPIED)):
+        allowed = "a copy of the folder with files instead of links, if you trust what they lead to"
+        problem = f"{link.relative_to(folder.path).as_posix()} is a link, which may lead out of the folder"
+        raise ScenarioError(option, str(folder), allowed, problem)
     if not folder.exists("sweep.json"):
         is_missing = folder.local and not folder.path.exists()
         problem = "no such folder" if is_missing else "not a folder with a sweep.json"
         raise ScenarioError(option, str(folder), "the folder that was the `out` of a sweep", problem)
     folder.sweep()
+
+
+def _first_link(paths: Iterable[Path]) -> Path | None:
+    """Return a link among these paths or below them. It could bring any of the user's files into an export."""
+    for path in paths:
+        if os.path.islink(path) or os.path.isjunction(path):
+            return path
+        with suppress(OSError):  # not a folder, or one that cannot be copied either
+            if link := _first_link(path.iterdir()):
+                return link
+    return None
 
 
 async def current_id(jobs: Jobs, folder: Folder, key: str) -> str:
@@ -57,22 +76,26 @@ def _take(folder: Folder, key: str, root: Path, known: str | None) -> SweepJob |
     """
     problem = "a sweep keeps changing the folder"
     for _ in range(ATTEMPTS):
-        check(folder, "results")
-        marks = _marks(folder)
-        names = sorted([*folder.names("rows"), *folder.names("summary.parquet"), *_earlier(folder)])
-        names += ["summary.json"] * folder.exists("summary.json")
-        if (id := f"{key}-{checksum(repr((marks, names)).encode())[:12]}") == known:
-            return None
         try:
-            for name, data in zip(names, folder.files.read_each(names), strict=True):
-                _write(root / id / name, data)
-            for name, data in marks.items():
-                _write(root / id / name, data)
-            if _marks(folder) == marks:
-                return _job(root, id)
+            check(folder, "results")
+            marks = _marks(folder)
+            names = sorted([*folder.names("rows"), *folder.names("summary.parquet"), *_earlier(folder)])
+            names += ["summary.json"] * folder.exists("summary.json")
+            if (id := f"{key}-{checksum(repr((marks, names)).encode())[:12]}") == known:
+                return None
+            with ExitStack() as unfinished:
+                unfinished.callback(shutil.rmtree, root / id, ignore_errors=True)
+                for name, data in chain(
+                    zip(names, folder.files.read_each(names), strict=True), marks.items()
+                ):
+                    _write(root / id / name, data)
+                check(folder, "results")  # a link may have appeared meanwhile
+                if _marks(folder) == marks:
+                    job = _job(root, id)
+                    unfinished.pop_all()
+                    return job
         except OSError as error:  # a running sweep may have moved the file
             problem = error.strerror or str(error)
-        shutil.rmtree(root / id, ignore_errors=True)
     raise ScenarioError("results", str(folder), "another attempt in a moment", problem)
 
 
@@ -86,7 +109,7 @@ def _marks(folder: Folder) -> dict[str, bytes]:
 
 def _earlier(folder: Folder) -> list[str]:
     """Return the earlier rows and their documents, if an unfinished sweep still needs them."""
-    return list(folder.names("earlier-rows")) if earlier_files(folder) else []
+    return list(folder.names(EARLIER_ROWS)) if earlier_files(folder) else []
 
 
 def _write(path: Path, data: bytes) -> None:

@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache
+from html import escape
 from os.path import normpath
 from pathlib import Path as FilePath
 from typing import Annotated
@@ -59,6 +60,10 @@ DOCS_MISSING = NOTICE.format(
 <a href="./">Ringcast itself</a> works already.</p>
 <p>If you started the server in another way, or nothing changes, run <code>make docs</code>.</p>""",
 )
+UNREADABLE = """<h1>The result folder cannot be shown</h1>
+<p>The problem: {problem}.</p>
+<p>What is needed: {allowed}.</p>
+<p>Reload this page when the folder is in order again.</p>"""
 
 
 @router.route(READ, "/", Where.SERVER, Cost.FREE)
@@ -74,9 +79,13 @@ async def result_page(server: Server, request: Request, id: str) -> Response:
     """Serve the web UI, which reads the sweep's id from the URL. A user's folder leads to its latest results."""
     key = id.partition("-")[0]
     if (folder := server.result_folders.get(key)) is not None:
-        async with server.session_host.lock_of(key):
-            with uninterrupted():
-                current = await snapshots.current_id(server.jobs, folder, key)
+        try:
+            async with server.session_host.lock_of(key):
+                with uninterrupted():
+                    current = await snapshots.current_id(server.jobs, folder, key)
+        except ScenarioError as error:
+            body = UNREADABLE.format(problem=escape(error.problem), allowed=escape(error.allowed))
+            return HTMLResponse(NOTICE.format(head="", body=body), 422, {"Cache-Control": "no-store"})
         if current != id:
             return RedirectResponse(server.settings.public_path(f"/sweep/{current}"))
     return _index(request, server.settings)

@@ -1,11 +1,13 @@
 """Tests `ringcast serve --results` with result folders of an earlier release."""
 
+import io
 import os
 import shutil
 import subprocess
 import sys
 
 import httpx2
+import pyarrow.parquet as pq
 import pytest
 
 from ringcast.cli import main
@@ -45,9 +47,35 @@ def test_a_folder_is_shown_unchanged_and_a_reload_shows_what_it_holds_then(tmp_p
             assert "is not loaded" in problem["message"]
             assert "--plugin" in problem["allowed"]
             assert client.get(api).status_code == 404
+
+            (folder / "plugins.json").write_text("not a plug-in")
+            later = str(client.get(page).url).replace("/sweep/", "/api/sweeps/")
+            export = io.BytesIO(client.get(f"{later}/rows.parquet").content)
+            assert pq.read_schema(export).metadata.get(b"plugins", b"") == b""
+
+            (folder / "rows/<loop>").symlink_to(folder / "rows")
+            assert "rows/&lt;loop&gt; is a link" in client.get(page).text
+            shutil.rmtree(folder)
+            notice = client.get(page)
+            assert notice.headers["content-type"].startswith("text/html")
+            assert "no such folder" in notice.text
+            assert str(tmp_path) not in notice.text
         finally:
             server.terminate()
     assert list(temporary.iterdir()) == []
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["plugins.json", "sweep.json", "summary.json", "rows", "rows/chunk=000000/part.parquet", "earlier-rows"],
+)
+def test_a_folder_with_a_link_is_refused(tmp_path, capsys, name):
+    folder = shutil.copytree(RELEASED / "plugin-sweep", tmp_path / "out")
+    if (link := folder / name).exists():
+        link.rename(tmp_path / "outside")
+    link.symlink_to(tmp_path / "outside")
+    assert main(["serve", "--results", str(folder)]) == 2
+    assert f"{name} is a link" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("name", "problem"), [("missing", "no such folder"), (".", "sweep.json")])
