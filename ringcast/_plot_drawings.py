@@ -4,8 +4,9 @@ Series differ in their markers and dashes, and the parts of a bar in their hatch
 """
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from itertools import cycle
-from math import ceil, isnan, nan
+from math import ceil, inf, isfinite, isnan, nan
 from textwrap import fill
 from typing import Any, NamedTuple
 
@@ -52,7 +53,8 @@ class Drawing:
         known = summary.fillna({"unhealed": 0})[["point", "metric", *Mean._fields]]
         self.means = {(point, name): Mean(*rest) for point, name, *rest in known.itertuples(index=False)}
         self.total = STACKED[metric].total if metric in STACKED else metric
-        self.unit, self.factor = _unit(declaration(self.total).unit, summary["mean"].abs().max())
+        largest = summary["mean"].abs().replace(inf, nan).max()
+        self.unit, self.factor = _unit(declaration(self.total).unit, largest)
 
     def draw(self, panel: Axes, digits: Digits) -> None:
         raise NotImplementedError
@@ -66,8 +68,11 @@ class Drawing:
     def mark(self, digits: Digits) -> str:
         """Return the text beside a point whose mean covers only some runs or is favoured, and note what it means."""
         found, runs, text = self.at(digits), self.layout.sweep.repetitions, ""
+        if found.n and not isfinite(found.mean):
+            text = "−∞ " if found.mean < 0 else "∞ "
+            self.notes["∞ At least one run has an infinite value."] = None
         if found.n < runs:
-            text = f"{found.n}/{runs}"
+            text += f"{found.n}/{runs}"
             self.notes[f"n/{runs}: only n of the {runs} runs have a value."] = None
         if found.unhealed:
             text += "†"
@@ -75,7 +80,7 @@ class Drawing:
         if found.n and self.layout.point(digits) in self.starred:
             text += "*"
             self.notes["* Falls short of a rival's reach, so it looks better than it is."] = None
-        return text
+        return text.rstrip()
 
     def name_rows(self, panel: Axes, title: str) -> None:
         """Label a panel that has a row for each value of x, with the first value at the top."""
@@ -97,12 +102,17 @@ class Means(Drawing):
         if not (self.numbers and self.numbers.is_ordered):
             self.numbers, self.height = None, 0.9 + len(self.xs) * (0.15 + 0.12 * len(self.series))
         self.height = max(self.height, 0.19 * len(self.series))  # for the legend
+        self.has_intervals = layout.sweep.repetitions > 1
+        if not self.has_intervals:
+            self.notes["Each point has only one run, so there are no intervals."] = None
 
     def draw(self, panel: Axes, digits: Digits) -> None:
         styles = zip(self.series, cycle(COLOURS), cycle(MARKERS), cycle(DASHES), strict=False)
         for k, (own, colour, marker, dashes) in enumerate(styles):
             points = [digits | own | x for x in self.xs]
-            mean, low, high = self.factor * np.array([self.at(point)[:3] for point in points], dtype=float).T
+            values = self.factor * np.array([self.at(point)[:3] for point in points], dtype=float).T
+            mean, low, high = np.where(np.isfinite(values), values, nan)
+            errors = (mean - low, high - mean) if self.has_intervals else None
             style: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 4.5, "capsize": 2}
             style |= {"linewidth": 1.2, "elinewidth": 0.8, "label": self.layout.label(own)}
             if self.numbers:
@@ -111,12 +121,12 @@ class Means(Drawing):
                 shift = min(2.5, 12 / len(self.series)) * (k - (len(self.series) - 1) / 2)
                 moved = offset_copy(panel.transData, panel.get_figure(root=True), shift, units="points")
                 style |= {"linestyle": dashes, "transform": moved}
-                drawn = panel.errorbar(places, mean, (mean - low, high - mean), **style)
+                drawn = panel.errorbar(places, mean, errors, **style)
                 panel.update_datalim(np.column_stack([places * 3, [*mean, *low, *high]]))
                 panel.update_datalim([(place, 1) for place in places], updatey=False)
             else:
                 places = [row + 0.8 * ((k + 0.5) / len(self.series) - 0.5) for row in range(len(points))]
-                drawn = panel.errorbar(mean, places, xerr=(mean - low, high - mean), linestyle="", **style)
+                drawn = panel.errorbar(mean, places, xerr=errors, linestyle="", **style)
             if own:
                 self.handles[self.layout.label(own)] = drawn
             for point, place, value in zip(points, places, mean, strict=True):
@@ -130,8 +140,11 @@ class Means(Drawing):
 
     def finish(self, panel: Axes) -> None:
         """Cut off the part of the scale that only intervals reach, and that is below 0 or above 100 %."""
+        # With an offset, the ticks of 99.997 to 100 % would read 0.007 to 0.010.
+        with suppress(AttributeError):  # the caller's Axes have their own formatter
+            panel.ticklabel_format(axis="y" if self.numbers else "x", useOffset=False, style="plain")
         panel.autoscale_view()
-        means = self.factor * np.array([x.mean for x in self.means.values() if x.n])
+        means = self.factor * np.array([x.mean for x in self.means.values() if isfinite(x.mean)])
         low, high = panel.get_ylim() if self.numbers else panel.get_xlim()
         least = 0 if (means >= 0).all() else low
         most = 100 if self.unit == "%" and (means <= 100).all() else high
@@ -143,7 +156,7 @@ class Means(Drawing):
     def _annotate(
         self, panel: Axes, text: str, place: float, value: float, k: int, style: tuple[str, str]
     ) -> None:
-        """Write a mark beside a point. A point without a value gets a hollow marker at the edge, outside the scale."""
+        """Write a mark beside a point. A point without a finite value gets a hollow marker at the edge."""
         if not text:
             return
         xy, coordinates = (place, value), panel.transData
@@ -154,7 +167,7 @@ class Means(Drawing):
             xy = (xy[1], xy[0])
         if isnan(value):
             panel.plot(*xy, style[1], color=style[0], fillstyle="none", markersize=4.5, transform=coordinates)
-            self.notes["A hollow marker has no value."] = None
+            self.notes["A hollow marker lies outside the scale, because it has no finite value."] = None
         panel.annotate(text, xy, (4, 2), coordinates, "offset points", color=style[0], fontsize="x-small")
 
     def _scale_x(self, panel: Axes, places: Sequence[float]) -> None:

@@ -1,6 +1,6 @@
 """Decides which axis of a sweep runs along a plot, which gives its series and which its panels."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
 from itertools import product
 from math import prod
@@ -9,9 +9,9 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.sweeps import Sweep
-from engine.sweeps.axes import MAX_VALUES
+from engine.sweeps.axes import MAX_VALUES, Axis, Column
 from engine.sweeps.columns import axis_columns
-from engine.sweeps.names import Names
+from engine.sweeps.names import AxisNames, Names
 
 MOST_PANELS, MOST_NAMED = 24, 100
 """Further panels, series or categories would be unreadable."""
@@ -51,16 +51,10 @@ def layout_of(
     sweep: Sweep, x: str | None, series: str | None, at: Mapping[str, Any], *, is_stacked: bool
 ) -> Layout:
     """Give each axis with several values a role; the arguments are those of `SweepResults.plot`. Raises: ScenarioError"""
-    names, held = Names(sweep), dict(_held(sweep, name, value) for name, value in at.items())
-    taken, given = set(held), dict[str, int]()
-    for role, name in (("x", x), ("series", series)):
-        if name is not None:
-            given[role] = _index(sweep, role, name)
-            if given[role] in taken:
-                raise ScenarioError(
-                    role, name, "each axis in only one of x, series and at", "axis given twice"
-                )
-            taken.add(given[role])
+    names, taken = Names(sweep), set[int]()
+    held = {_take(sweep, names, taken, "at", name): _held(sweep, name, value) for name, value in at.items()}
+    roles = (("x", x), ("series", series))
+    given = {role: _take(sweep, names, taken, role, name) for role, name in roles if name is not None}
     if is_stacked and series is not None:
         raise ScenarioError("series", series, "x, which names the bars", "stacked bars have no series")
     free = [k for k, axis in enumerate(sweep.axes) if axis.size > 1 and k not in taken]
@@ -85,21 +79,54 @@ def _check_count(count: int, most: int, what: str) -> None:
         raise ScenarioError("at", f"{count:,} {what}", allowed, "too much for one figure")
 
 
-def _index(sweep: Sweep, argument: str, name: str) -> int:
-    """Return the index of the axis with this column or path. Raises: ScenarioError"""
+def _find(sweep: Sweep, argument: str, name: str) -> tuple[int, Column]:
+    """Return the column with this name or path, after the index of its axis. Raises: ScenarioError"""
     columns = axis_columns(sweep)
     for k, axis in enumerate(sweep.axes):
-        if name in (axis.columns[0].path, columns[axis.columns[0].path]):
-            return k
-    known = [columns[axis.columns[0].path] for axis in sweep.axes]
-    raise ScenarioError(argument, name, one_of(str(name), known) or "nothing", "not an axis")
+        for column in axis.columns:
+            if name in (column.path, columns[column.path]):
+                return k, column
+    raise ScenarioError(argument, name, one_of(str(name), list(columns.values())) or "nothing", "not an axis")
 
 
-def _held(sweep: Sweep, name: str, value: Any) -> tuple[int, int]:
-    """Return the indices of an axis, and of its value that the rows show as `value`. Raises: ScenarioError"""
-    column = sweep.axes[k := _index(sweep, "at", name)].columns[0]
-    cells: Sequence[Any] = [column.cell(j) for j in range(min(column.size, MAX_VALUES))]
-    if value not in cells:
+def _take(sweep: Sweep, names: Names, taken: set[int], argument: str, name: str) -> int:
+    """Add the index of the named axis to `taken`, and return it. The column of x or series then labels its zip."""
+    k, column = _find(sweep, argument, name)
+    if k in taken:
+        raise ScenarioError(
+            argument, name, "each axis or zip only once in x, series and at", "axis given twice"
+        )
+    taken.add(k)
+    if argument != "at" and column is not sweep.axes[k].columns[0]:
+        if not _is_distinct(column):
+            raise _ambiguous(sweep, k, argument, name)
+        names.axes[k] = AxisNames(Axis((column,)), names)
+    return k
+
+
+def _cells(column: Column) -> list[Any]:
+    return [column.cell(j) for j in range(min(column.size, MAX_VALUES))]
+
+
+def _is_distinct(column: Column) -> bool:
+    return len(set(cells := _cells(column))) == len(cells)
+
+
+def _ambiguous(sweep: Sweep, k: int, argument: str, value: Any) -> ScenarioError:
+    """Return the error for a column of the zip `k` that repeats a value."""
+    others = [axis_columns(sweep)[c.path] for c in sweep.axes[k].columns if _is_distinct(c)]
+    allowed = f"a column of this zip whose values all differ: {', '.join(others)}"
+    allowed = allowed if others else "a plot without this argument, which shows all steps"
+    return ScenarioError(argument, value, allowed, "several steps of its zip have the same value")
+
+
+def _held(sweep: Sweep, name: str, value: Any) -> int:
+    """Return the index of an axis's value that the rows show as `value`. Raises: ScenarioError"""
+    k, column = _find(sweep, "at", name)
+    cells = _cells(column)
+    if not isinstance(value, Hashable) or value not in cells:
         allowed = one_of(str(value), list(map(str, cells)))
         raise ScenarioError(f"at.{name}", value, allowed, "not a value of this axis")
-    return k, cells.index(value)
+    if cells.count(value) > 1:
+        raise _ambiguous(sweep, k, f"at.{name}", value)
+    return cells.index(value)

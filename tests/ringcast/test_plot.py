@@ -2,6 +2,7 @@
 
 import io
 import json
+import math
 
 import matplotlib.pyplot as plt
 import pyarrow as pa
@@ -47,19 +48,30 @@ COLUMNS = {
 
 
 @pytest.fixture
-def results(tmp_path):
-    """The results of SWEEP. Warnings are errors, so reading them is silent although a point has a low reach."""
+def stored(tmp_path):
+    """Return a function that gives the results of SWEEP with some other columns and fields."""
+
+    def read(columns, **fields):
+        sweep = load_sweep(document := SWEEP | fields, checked=True)
+        schema = pa.schema([(name, TYPES[kind]) for name, kind in row_columns(sweep).items()])
+        rows = [
+            {"run": k, "point": k // sweep.repetitions, "engine": ENGINE_VERSION}
+            | {name: x[k] for name, x in (COLUMNS | columns).items()}
+            for k in range(sweep.runs)
+        ]
+        table = pa.Table.from_pylist(rows, schema).replace_schema_metadata({"sweep": json.dumps(document)})
+        pq.write_table(table, tmp_path / "rows.parquet")
+        return ringcast.read_sweep(tmp_path / "rows.parquet")
+
     plt.switch_backend("agg")
-    sweep = load_sweep(SWEEP, checked=True)
-    schema = pa.schema([(name, TYPES[kind]) for name, kind in row_columns(sweep).items()])
-    rows = [
-        {"run": k, "point": k // 2, "engine": ENGINE_VERSION} | {name: x[k] for name, x in COLUMNS.items()}
-        for k in range(sweep.runs)
-    ]
-    table = pa.Table.from_pylist(rows, schema).replace_schema_metadata({"sweep": json.dumps(SWEEP)})
-    pq.write_table(table, tmp_path / "rows.parquet")
-    yield ringcast.read_sweep(tmp_path / "rows.parquet")
+    yield read
     plt.close("all")
+
+
+@pytest.fixture
+def results(stored):
+    """The results of SWEEP. Warnings are errors, so reading them is silent although a point has a low reach."""
+    return stored({})
 
 
 def marks(figure):
@@ -86,6 +98,41 @@ def test_means_that_would_mislead_are_marked(results):
     assert any("look better than they are" in warning for warning in results.warnings)
 
 
+def test_ticks_near_100_per_cent_show_their_whole_value(stored):
+    results = stored({"delivery_ratio": [0.99997, 0.99997, 0.99998, 0.99998, *[0.99999] * 4]})
+    for x, scale in (("loss", "yaxis"), ("protocol", "xaxis")):
+        (figure := results.plot("delivery_ratio", x=x)).canvas.draw()
+        axis = getattr(figure.axes[0], scale)
+        assert axis.get_offset_text().get_text() == ""
+        assert all(99.99 < float(tick.get_text()) < 100.01 for tick in axis.get_ticklabels())
+
+
+def test_an_infinite_mean_is_marked_and_a_single_run_has_no_interval(stored):
+    figure = stored({"delay_s": [1, 1, math.inf, 1, 2, 2, 2, 2]}).plot("delay_s")
+    assert marks(figure) == ["*", "∞"]
+    assert figure.axes[0].get_ylim()[1] < 3
+    figure = stored({}, repetitions=1).plot("delivery_ratio")
+    assert "no intervals" in figure.get_supxlabel()
+    assert not any(series.has_yerr for series in figure.axes[0].containers)
+
+
+def test_each_column_of_a_zip_can_stand_for_it_if_it_tells_the_steps_apart(stored):
+    zipped = [{"path": "duration_s", "values": [9, 30]}, {"path": "warmup_s", "values": [1, 1]}]
+    results = stored({}, axes=[SWEEP["axes"][0], {"zip": [SWEEP["axes"][1], *zipped]}])
+    (panel,) = results.plot("delivery_ratio", x="duration_s").axes
+    assert panel.containers[0][0].get_xydata().tolist() == [[9, pytest.approx(60)], [30, 100]]
+    assert panel.get_xlabel() == "Duration (s)"
+    (panel,) = results.plot("delivery_ratio", at={"duration_s": 9}).axes
+    assert panel.containers[0][0].get_xdata().tolist() == [pytest.approx(60), 100]
+    for arguments, message in (
+        ({"x": "warmup_s"}, "same value.*loss, duration_s"),
+        ({"at": {"warmup_s": 1}}, "same value.*loss, duration_s"),
+        ({"at": {"loss": 0, "duration_s": 9}}, "given twice"),
+    ):
+        with pytest.raises(ringcast.ScenarioError, match=message):
+            results.plot("delivery_ratio", **arguments)
+
+
 def test_causes_are_stacked_as_shares_of_the_expected_deliveries_in_the_given_axes(results):
     figure, panel = plt.subplots()
     assert results.plot("missed_by", at={"loss": 0.2}, ax=panel) is figure
@@ -98,6 +145,8 @@ def test_causes_are_stacked_as_shares_of_the_expected_deliveries_in_the_given_ax
 def test_wrong_arguments_say_what_is_allowed(results):
     for metric, arguments, message in (
         ("bytes_for", {}, "not recorded"),
+        (["delay_s"], {}, "not a name"),
+        ("delay_s", {"at": "loss"}, "not a mapping"),
         ("delay_s", {"x": "los"}, "not an axis.*loss"),
         ("delay_s", {"x": "loss", "series": "radio.loss"}, "given twice"),
         ("delay_s", {"at": {"loss": 0.3}}, "not a value.*0.2"),
