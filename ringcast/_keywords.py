@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Literal, TypedDict
+from typing import Any, Literal, SupportsFloat, SupportsIndex, TypedDict
 
 from engine.core.declare import ProtocolSpec
 from engine.plain.protocol import Protocol
@@ -17,7 +17,7 @@ class ScenarioFields(TypedDict, total=False):
 
     version: Literal[1] | None
     name: str | None
-    seed: int | None
+    seed: SupportsIndex | None
     topology: Source | None
     clients: Part | None
     radio: Part | str | None
@@ -27,21 +27,21 @@ class ScenarioFields(TypedDict, total=False):
     protocol_defaults: Literal["auto", "declared"] | None
     workload: Part | None
     events: Iterable[Part] | Frame | None
-    duration_s: float | None
-    warmup_s: float | None
-    trace_delay_s: float | None
+    duration_s: SupportsFloat | None
+    warmup_s: SupportsFloat | None
+    trace_delay_s: SupportsFloat | None
     compare: Sequence[Part] | None
     expect: Part | None
 
     format: str | None
     columns: str | Sequence[str] | None
     sheet: str | None
-    header: int | None
-    channel: int | None
+    header: SupportsIndex | None
+    channel: SupportsIndex | None
     active_only: bool | None
-    start_s: float | None
-    speed: float | None
-    range_m: float | None
+    start_s: SupportsFloat | None
+    speed: SupportsFloat | None
+    range_m: SupportsFloat | None
 
 
 class SweepFields(TypedDict, total=False):
@@ -51,10 +51,10 @@ class SweepFields(TypedDict, total=False):
     name: str | None
     base: Source | None
     axes: Sequence[Part] | None
-    repetitions: int | None
-    first_seed: int | None
+    repetitions: SupportsIndex | None
+    first_seed: SupportsIndex | None
     compare: str | None
-    metrics: Sequence[str] | None
+    metrics: list[str] | tuple[str, ...] | None
     goal: Part | None
     method: Literal["auto", "compiled", "interpreted", "routes"] | None
-    timeout_s: float | None
+    timeout_s: SupportsFloat | None
