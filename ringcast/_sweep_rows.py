@@ -2,8 +2,10 @@
 
 import warnings
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pyarrow as pa
@@ -37,7 +39,7 @@ def read_rows(folder: Folder, version: int | None = None) -> tuple[Sweep, pa.Tab
     else:
         found = _read_export(folder.path) if folder.local and folder.path.is_file() else _read_folder(folder)
     sweep, table = current_rows(*found)
-    failed = Problems.of_rows(table.select(["run", "error"]).to_pydict())
+    failed = Problems.of_rows(_columns(table, ("run", "error")))
     for warning in flaws(sweep, failed, table.num_rows, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
@@ -45,13 +47,7 @@ def read_rows(folder: Folder, version: int | None = None) -> tuple[Sweep, pa.Tab
 
 def all_warnings(sweep: Sweep, table: pa.Table) -> list[str]:
     """Return everything that the sweep has said about these rows when it ended."""
-    columns = table.select(
-        [
-            name
-            for name in dict.fromkeys((*COLUMNS, *REACH_COLUMNS, *AUTOMATIC_COLUMNS))
-            if name in table.column_names
-        ]
-    ).to_pydict()
+    columns = _columns(table, (*COLUMNS, *REACH_COLUMNS, *AUTOMATIC_COLUMNS))
     reaches, automatic = Reaches(sweep), AutomaticValues(sweep)
     reaches.add(columns)
     automatic.add(columns)
@@ -61,6 +57,11 @@ def all_warnings(sweep: Sweep, table: pa.Table) -> list[str]:
         "incomparable": incomparable_points(sweep, MAX_POINTS, times) if times else [],
     }
     return sweep_warnings(sweep, summary, definitions_warning(sweep, table))
+
+
+def _columns(table: pa.Table, names: Iterable[str]) -> dict[str, list[Any]]:
+    """Return those of these columns that the table has. Only `run` is required of stored rows."""
+    return {name: table[name].to_pylist() for name in set(names) if name in table.column_names}
 
 
 def read_sources(folder: Folder, version: int | None) -> bytes:
