@@ -11,6 +11,8 @@ from spark_batch.driver.repair import Chunk, remove_unusable, survey
 from spark_batch.executor.chunks import count_failed
 
 RATE_WINDOW_S = 30.0
+LEAST_MEASURED_S = 10.0
+"""Workers deliver their chunks in bursts, so the rate over a shorter time would be far off."""
 
 
 @dataclass(frozen=True)
@@ -51,8 +53,10 @@ class ChunkCounter:
         self._all_done, self._all_failed = earlier(0, plan.runs)
         self._lock = threading.Lock()
         self._history: deque[tuple[float, int]] = deque()
+        self._small = frozenset(plan.firsts())
+        self._is_steady = self._is_measuring = False
         self._count_folder(found)
-        self._done_before = self.done
+        self._is_steady = False  # the chunks of an earlier job say nothing about this job's workers
         self._note_time()
 
     def _count_folder(self, found: Mapping[int, Chunk] | None = None) -> None:
@@ -80,16 +84,18 @@ class ChunkCounter:
                 counted, counted_failed = self._earlier(first, end)
                 self._all_done += end - first - counted
                 self._all_failed += failed - counted_failed
+                # The small chunks come first, so they wait for the workers to start and to compile.
+                self._is_steady |= number not in self._small and counted < end - first
 
     def _note_time(self) -> None:
         """Record the time and the number of finished runs, for the rate over the last RATE_WINDOW_S."""
         now = self._clock()
-        # `_history` holds pairs (time, finished runs). Its measurement starts only when the first runs have finished.
-        if self._history and self._history[-1][1] == self._done_before:
-            # The first chunks also wait for the workers to start. Another thread may read, so never empty the history.
-            self._history[-1] = (now, self.done)
+        # `_history` holds pairs (time, finished runs), from the end of the first ordinary chunk that was simulated.
+        if self._history and not self._is_measuring:
+            self._history[-1] = (now, self._all_done)  # another thread may read, so never empty the history
         else:
-            self._history.append((now, self.done))
+            self._history.append((now, self._all_done))
+        self._is_measuring = self._is_steady
         while len(self._history) > 2 and now - self._history[0][0] > RATE_WINDOW_S:
             self._history.popleft()
 
@@ -108,8 +114,8 @@ class ChunkCounter:
         (oldest_time, oldest_done), (latest_time, latest_done) = self._history[0], self._history[-1]
         rate = (
             (latest_done - oldest_done) / (latest_time - oldest_time)
-            if latest_done > oldest_done and latest_time > oldest_time
+            if latest_done > oldest_done and latest_time - oldest_time >= LEAST_MEASURED_S
             else None
         )
-        left_s = (self.plan.runs - self.done) / rate if rate else None
+        left_s = (self.plan.runs - self._all_done) / rate if rate else None
         return Progress(self._all_done, self._all_failed, self.plan.runs, rate, left_s, doing)

@@ -74,11 +74,20 @@ def test_python_workers_have_no_zip_archives_on_their_import_path(session):
 
 def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_path, monkeypatch):
     monkeypatch.setattr("spark_batch.driver.progress.count_failed", lambda data: 0)
-    counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter([0, 20, 22]).__next__, {})
-    counter.store(0, b"")
-    assert counter.update().left_s is None
-    counter.store(1, b"")
-    assert counter.update().left_s == 5 * 2
+
+    def kept(first, end):
+        """The last 40 runs have rows already."""
+        return max(0, end - max(first, 62)), 0
+
+    clock = iter([0, 20, 50, 56, 57, 66]).__next__
+    counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(102, 10, 1, 2), clock, {}, kept)
+    # Two small chunks wait for the workers, and two ordinary chunks then arrive almost together.
+    for number in (0, 6, 1, 2):
+        counter.store(number, b"")
+        assert counter.update().left_s is None
+    counter.store(3, b"")
+    # 20 runs have taken 10 s, and 30 of the 62 new runs are missing.
+    assert (counter.update().per_s, counter.progress().left_s) == (2, 15)
 
 
 def test_another_thread_can_read_the_progress_at_every_moment_of_an_update(tmp_path, monkeypatch):
