@@ -12,7 +12,7 @@ import pandas as pd
 
 from engine.sweeps import Sweep
 from engine.sweeps.columns import axis_columns
-from engine.sweeps.decision.decide import decide
+from engine.sweeps.decision.decide import Read, decide
 from engine.sweeps.goal import SweepGoal
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.statistics import Pairs, spread
@@ -60,13 +60,8 @@ def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.
 
 def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
     """Return a row for each cell, with its axes as in `rows`, and the engine's verdict. Raises: ScenarioError"""
-
-    def read(names: list[str]) -> Iterator[dict[str, list[Any]]]:
-        present = rows[[name for name in names if name in rows]].astype(object)
-        yield {name: column.tolist() for name, column in present.where(present.notna(), None).items()}
-
     goal = sweep.by_paths(goal)
-    answer, names = decide(sweep, goal, read), axis_columns(sweep)
+    answer, names = decide(sweep, goal, reader(rows)), axis_columns(sweep)
     records = [
         {
             names[c.path]: c.cell(j)
@@ -84,20 +79,24 @@ def decision(sweep: Sweep, rows: pd.DataFrame, goal: SweepGoal) -> pd.DataFrame:
         for cell in answer.cells
     ]
     table = pd.DataFrame(records)
-    table.attrs = {"headline": answer.headline, "notes": answer.notes}
+    table.attrs = {"headline": answer.standalone_headline, "notes": answer.notes}
     return table
 
 
-def reaches_of(sweep: Sweep, rows: pd.DataFrame) -> Reaches:
-    """Add up the deliveries of these rows by point."""
-    reaches = Reaches(sweep)
-    reaches.add({name: rows[name].tolist() for name in ("point", *REACH_COLUMNS) if name in rows})
-    return reaches
+def reader(rows: pd.DataFrame) -> Read:
+    """Return the function through which the engine's verdicts read these rows."""
+
+    def read(names: list[str]) -> Iterator[dict[str, list[Any]]]:
+        present = rows[[name for name in names if name in rows]].astype(object)
+        yield {name: column.tolist() for name, column in present.where(present.notna(), None).items()}
+
+    return read
 
 
 def _reach(sweep: Sweep, rows: pd.DataFrame) -> pd.Series:
     """Return the reach, indexed by point."""
-    reaches = reaches_of(sweep, rows)
+    reaches = Reaches(sweep)
+    reaches.add({name: rows[name].tolist() for name in ("point", *REACH_COLUMNS) if name in rows})
     return pd.Series({point: reaches.of(point).share for point in rows["point"].unique()}, dtype="float64")
 
 

@@ -210,7 +210,7 @@ def messages_ts() -> str:
     out += _const("SECTION", sections)
     out += _const("CLOSE", closes)
     out += "export const DROP_REASONS = [" + ", ".join(f"'{r}'" for r in REASONS) + "] as const;\n"
-    out += f"export const GOAL_SEEDS = {goal.GOAL_SEEDS};\n"
+    out += f"export const GOAL_SEEDS = {goal.GOAL_SEEDS};\nexport const ONE_SIDED_Z = {goal.ONE_SIDED_Z};\n"
     out += f"export const KEPT_AIRS = {KEPT_AIRS};\n"
     out += f"export const MIN_SPEED = {MIN_SPEED:g};\nexport const MAX_SPEED = {MAX_SPEED:g};\n"
     return out

@@ -87,7 +87,7 @@ def _dimension(axis: Axis, own: AxisNames, names: Names) -> SweepDimension:
     suffixes = ["".join(f" with {titles[x.path]} {_name(x, j, names)}" for x in told) for j in indices]
     fields: dict[str, Any] = {
         "key": first.path,
-        "title": own.title.replace("_", " "),
+        "title": own.title,
         "noun": own.noun,
         "along": along,
         "unit": own.unit,

@@ -42,7 +42,7 @@ class SweepDocument(Part):
     )
     repetitions: Annotated[int, WholeNumber(1, 1_000_000, "seeds")] = Field(
         default=1,
-        description=f"runs of every point, with seeds first_seed, first_seed + 1, …; {GOAL_SEEDS} if there is a goal",
+        description=f"runs of every point, with seeds first_seed, first_seed + 1, …; at least {GOAL_SEEDS} for a goal",
     )
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
         default=1, description="the seed of each point's first run"

@@ -26,10 +26,9 @@ from dataclasses import replace
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import checksum
-from engine.sweeps.document import load_sweep, sweep_id
+from engine.sweeps.document import sweep_id
 from engine.sweeps.folder import CHUNK, EARLIER_ROWS, SOURCES_FILE, Folder, chunk_name
 from engine.sweeps.former_values import MOST_SHARED, values_of
-from engine.sweeps.goal import with_goal_seeds
 from engine.sweeps.goal_checks import check_goal
 from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
@@ -68,10 +67,7 @@ def versions(folder: Folder) -> dict[int, Sweep]:
     for name in _documents(folder):
         if not is_borrowed(name):
             with suppress(ScenarioError, FileNotFoundError):
-                sweep = load_sweep(document := folder.read(name), name, checked=True)
-                if sweep.goal:  # the user's own file
-                    sweep = load_sweep(with_goal_seeds(json.loads(document)), name, checked=True)
-                found[int(name.split("/")[1])] = sweep
+                found[int(name.split("/")[1])] = folder.load(folder.read(name), name)
     return dict(sorted(found.items()))
 
 
@@ -129,9 +125,7 @@ def read_earlier(
 
     def learn(document: bytes) -> None:
         with suppress(ScenarioError):  # the rows of a damaged document are refused below
-            reuses[origin_of(document)] = Reuse(
-                load_sweep(document, "sweep.json", checked=True), sweep, known
-            )
+            reuses[origin_of(document)] = Reuse(folder.load(document), sweep, known)
 
     for document in folder.files.read_each([*_documents(folder), "sweep.json"] if names else []):
         learn(document)

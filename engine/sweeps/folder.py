@@ -284,13 +284,18 @@ class Folder:
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
         return self._document
 
-    def sweep(self) -> Sweep:
-        """Load the sweep in this folder. Raises: ScenarioError"""
-        sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
+    def load(self, document: bytes, name: str = "sweep.json") -> Sweep:
+        """Load a sweep document that this folder holds, of any version. Raises: ScenarioError"""
+        sweep = load_sweep(document, name, checked=True)
         # Only the user's own sweep.json has a goal, and it means what it would mean anywhere else.
         with suppress(DamagedFile):
             if sweep.goal and not (self.begun and self.format.lacks_goal_seeds):
-                sweep = load_sweep(with_goal_seeds(json.loads(self._read_document())), checked=True)
+                return load_sweep(with_goal_seeds(json.loads(document)), name, checked=True)
+        return sweep
+
+    def sweep(self) -> Sweep:
+        """Load the sweep in this folder. Raises: ScenarioError"""
+        sweep = self.load(self._read_document())
         check_declared(sweep.metrics)
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable

@@ -1,17 +1,20 @@
 """Defines the goal of a sweep: one metric to optimise, bounds on other metrics, and the axes to choose among."""
 
 from collections.abc import Mapping
+from contextlib import suppress
+from math import ceil
 from typing import Annotated, Any
 
 from pydantic import Field, model_validator
 
+from engine.core.errors import ScenarioError
 from engine.documents.field_types import Number, Part, Text, if_set, invalid
 from engine.documents.json_reader import plain_tree
 from engine.documents.validation import load_part
 
 LONGEST_NAME = 100
 GOAL_SEEDS = 30
-"""The default number of seeds of a sweep with a goal. With fewer seeds, a verdict is provisional.
+"""The default number of seeds of a sweep with a goal, unless a bound needs more. With fewer, a verdict is provisional.
 
 No interval can tell of bad runs that are not in the sample. If one run in eight is bad, 26 % of all samples of ten runs
 have no bad run, but only 2 % of the samples of 30 runs.
@@ -41,6 +44,12 @@ class GoalBound(Part):
     @property
     def limit(self) -> float:
         return self.at_most if self.at_most is not None else self.at_least or 0.0
+
+    @property
+    def seeds(self) -> int | None:
+        """The fewest seeds that can show the share. None without a share, and for a share of 1, which no seeds can show."""
+        # If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²).
+        return ceil(ONE_SIDED_Z**2 * self.share / (1 - self.share)) if self.share and self.share < 1 else None
 
     def admits(self, value: float) -> bool:
         """Return whether a value keeps the limit."""
@@ -89,7 +98,12 @@ def with_goal(canonical: dict[str, Any], goal: SweepGoal | None) -> dict[str, An
 
 def with_goal_seeds(document: dict[str, Any]) -> dict[str, Any]:
     """Return a sweep document that a user has written, with the default seeds of a goal if it has a goal."""
-    return document if document.get("goal") is None else {"repetitions": GOAL_SEEDS} | document
+    if document.get("goal") is None:
+        return document
+    needed: list[int] = []
+    with suppress(ScenarioError):  # loading the document reports the error
+        needed = [x.seeds for x in load_part(SweepGoal, document["goal"], "goal").bounds if x.seeds]
+    return {"repetitions": max([GOAL_SEEDS, *needed])} | document
 
 
 def load_goal(data: bytes | str | Mapping[str, Any]) -> SweepGoal:

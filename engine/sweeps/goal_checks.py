@@ -1,7 +1,7 @@
 """Checks that a sweep can answer a goal."""
 
 from dataclasses import replace
-from math import ceil, inf
+from math import inf
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of, plural
@@ -34,7 +34,7 @@ def check_goal(sweep: Sweep, goal: SweepGoal) -> None:
     check_recorded(sweep, goal.metrics)
     for k, bound in enumerate(goal.bounds):
         _check_limit(sweep, bound, f"goal.bounds[{k}].at_{'least' if bound.at_most is None else 'most'}")
-        _check_share(sweep.repetitions, bound.share, f"goal.bounds[{k}].share")
+        _check_share(sweep.repetitions, bound, f"goal.bounds[{k}].share")
 
 
 def _check_limit(sweep: Sweep, bound: GoalBound, path: str) -> None:
@@ -52,15 +52,14 @@ def _check_limit(sweep: Sweep, bound: GoalBound, path: str) -> None:
     raise ScenarioError(path, limit, allowed, problem)
 
 
-def _check_share(seeds: int, share: float | None, path: str) -> None:
+def _check_share(seeds: int, bound: GoalBound, path: str) -> None:
     """Refuse a share that the seeds cannot show, even if all runs keep the limit."""
-    # If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²).
-    square = ONE_SIDED_Z**2
-    if share is None or share <= (highest := seeds / (seeds + square)):
+    if bound.share is None or (bound.seeds and bound.seeds <= seeds):
         return
-    allowed, percent = f"a share of at most {int(100 * highest)} %", f"{100 * share:g} %"
-    if share < 1:
-        allowed += f", or {ceil(square * share / (1 - share)):,} seeds"
+    highest = seeds / (seeds + ONE_SIDED_Z**2)
+    allowed, percent = f"a share of at most {int(100 * highest)} %", f"{100 * bound.share:g} %"
+    if bound.seeds:
+        allowed += f", or {bound.seeds:,} seeds"
     problem = f"{plural(seeds, 'seed')} cannot show that a bound holds in {percent} of the runs"
     raise ScenarioError(path, percent, allowed, problem)
 

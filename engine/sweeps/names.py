@@ -107,7 +107,9 @@ class Names(MetricNames):
         name = path.rpartition(".")[2]
         if path.startswith(PARAMETERS_PREFIX):
             for param in (p for spec in self.specs.values() for p in spec.all_params() if p.name == name):
-                return param.title or name, param.unit  # the parameters of a class have no titles
+                if param.title:  # the parameters of a class have none
+                    return param.title, param.unit
+                return title_of(name), param.unit or unit_of(name)
         if timed := re.fullmatch(r"events\.(\d+)\.(t|duration_s)", path):
             with suppress(LookupError):  # another axis may add the event
                 command = self._sweep.base["events"][int(timed[1])]["do"]
@@ -167,7 +169,7 @@ class AxisNames:
     @property
     def noun(self) -> str:
         """The axis in a sentence, as in "loss", "the number of nodes" or "the protocol"."""
-        title = in_sentence(self.title).replace("_", " ")
+        title = in_sentence(self.title)
         if self.is_ordered and self._counts:
             return f"the {'rate' if self.unit else 'number'} of {title}"
         return title if self.is_ordered else f"the {title}"
@@ -183,20 +185,19 @@ class AxisNames:
     def amount(self, numbers: str) -> str:
         """Word numbers on an ordered axis, as in "1 or 2 subscribers" or "a mean degree of 6 to 24"."""
         title = in_sentence(self.title)
-        if self.title == self.path.removeprefix(PARAMETERS_PREFIX):  # a name from the code takes no article
-            return f"{self.title} {numbers} {self.unit}".rstrip()
         if not self._counts:
             return f"{'an' if title.startswith(tuple('aeio')) else 'a'} {title} of {numbers} {self.unit}".rstrip()
-        noun = title.removesuffix("s") if numbers == "1" else title
+        noun = re.sub("ies$", "y", title).removesuffix("s") if numbers == "1" else title
         return f"{numbers} {noun}{' per second' * bool(self.unit)}"
 
     @property
     def _counts(self) -> bool:
         """Whether the title is a plural that can follow a number."""
-        is_plural = self.title.endswith("s") and not self.title.endswith("ss")
+        is_plural = self.title.endswith("s") and not self.title.endswith(("ss", "us", "is", "ias"))
         if self.path.startswith(PARAMETERS_PREFIX):
             params = (p for spec in self._names.specs.values() for p in spec.all_params())
-            return any(p.holds == "nodes" and self.path == PARAMETERS_PREFIX + p.name for p in params)
+            own = (p for p in params if self.path == PARAMETERS_PREFIX + p.name)
+            return any(p.holds == "nodes" or (is_plural and not p.title and not self.unit) for p in own)
         return is_plural and self.unit in ("", "/s")
 
     @cached_property

@@ -82,25 +82,26 @@ class Reaches:
                 if found := rule([self.of(point) for point in rivals]):
                     yield from zip(rivals, found, strict=True)
 
-    def starred(self, metrics: Iterable[str]) -> dict[int, tuple[int, Standing]]:
-        """Return the points that look better than they are in one of these metrics, with an axis and the standing on it."""
-        sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
+    def starred(self, metrics: Iterable[str]) -> Iterator[tuple[int, int, Standing, Sequence[Bar]]]:
+        """Yield each star in these metrics: the point, the index of the axis, the standing, and the metric's bars."""
         all_bars = list(dict.fromkeys(declaration(name).barred_by for name in metrics))
         end = len(self._sums[0])
-        for axis in _ranked_axes(sweep):
+        for axis in _ranked_axes(self._sweep):
             of_recovery = dict(self._along(axis, end, recovery_standings))
             for point, usual in self._along(axis, end):
                 for bars in all_bars:
                     standing = standing_for(bars, usual, of_recovery.get(point))
-                    is_evident = _counts_misses(bars) and standing["reachability"] != "different"
-                    if standing["is_starred"] and not is_evident:
-                        starred.setdefault(point, (axis, standing))
-        return starred
+                    if standing["is_starred"]:
+                        yield point, axis, standing, bars
 
     def warning(self) -> str | None:
         """Return a warning that names the values whose results look better than they are, or None if there are none."""
-        sweep = self._sweep
-        if not (starred := self.starred(sweep.metrics)):
+        sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
+        for point, axis, standing, bars in self.starred(sweep.metrics):
+            is_evident = _counts_misses(bars) and standing["reachability"] != "different"
+            if not is_evident:
+                starred.setdefault(point, (axis, standing))
+        if not starred:
             return None
         all_bars = (declaration(name).barred_by for name in sweep.metrics)
         has_costs = any(bars and not _counts_misses(bars) for bars in all_bars)

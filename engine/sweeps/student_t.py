@@ -2,7 +2,6 @@
 
 import math
 from functools import lru_cache
-from typing import Any
 
 NORMAL = 1.959963984540054
 TABLE = (
@@ -19,7 +18,12 @@ def t95(df: int) -> float:
         return math.nan
     if df <= len(TABLE):
         return TABLE[df - 1]
-    return float(beyond_table(df))
+    # The Cornish-Fisher expansion around z, the quantile of the normal distribution, is exact to six digits from here on.
+    z = NORMAL
+    g1 = (z**3 + z) / 4
+    g2 = (5 * z**5 + 16 * z**3 + 3 * z) / 96
+    g3 = (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / 384
+    return z + g1 / df + g2 / df**2 + g3 / df**3
 
 
 def half_width(n: int, sd: float) -> float:
@@ -45,13 +49,3 @@ def critical_t(alpha: float, df: int) -> float:
             within = (theta + within) * 2 / math.pi
         low, high = (theta, high) if within < 1 - alpha else (low, theta)
     return math.sqrt(df) * math.tan(low)
-
-
-def beyond_table(df: Any) -> Any:
-    """Approximate `t95` by a series in 1/df, to six digits for `df` above 30. `df` is a number or a Spark column."""
-    # This is the Cornish-Fisher expansion around z, the 97.5 % quantile of the normal distribution.
-    z = NORMAL
-    g1 = (z**3 + z) / 4
-    g2 = (5 * z**5 + 16 * z**3 + 3 * z) / 96
-    g3 = (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / 384
-    return z + g1 / df + g2 / df**2 + g3 / df**3

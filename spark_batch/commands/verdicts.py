@@ -30,7 +30,7 @@ def print_verdicts(folder: Folder, goal: SweepGoal) -> None:
         return
     width = max(len(cell.label) for cell in answer.cells)
     edges = dict.fromkeys(edge.note for cell in answer.cells for edge in cell.edges)
-    headline = f"{answer.headline}{' (provisional)' * bool(answer.provisional)}."
+    headline = f"{answer.standalone_headline}."
     lines = [headline, *(_line(answer, x, width) for x in answer.cells), *answer.notes, *edges]
     sys.stdout.writelines(f"{line}\n" for line in lines)
 

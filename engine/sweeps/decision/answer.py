@@ -51,7 +51,7 @@ class DecisionResult(BaseModel):
     bounds: list[DecisionBound] = Field(description="in the order of the goal's bounds")
     state: BoundState = Field(description="of all bounds together; missed also if there is an obstacle")
     obstacle: str | None = Field(description="a sentence that says why it cannot win, apart from the bounds")
-    is_starred: bool = Field(description="the obstacle is that it reaches clearly less than a rival")
+    is_starred: bool = Field(description="it cannot win, and reaches clearly less than another choice")
     is_variant: bool = Field(description="an earlier result of the cell has the same `name`")
 
 
@@ -100,3 +100,8 @@ class Decision(BaseModel):
     axes: list[DecisionAxis]
     choices: list[DecisionChoice]
     cells: list[DecisionCell] = Field(description="the last of `axes` changes fastest")
+
+    @property
+    def standalone_headline(self) -> str:
+        """The headline for readers who may not see the notes."""
+        return self.headline + " (provisional)" * (self.provisional is not None)

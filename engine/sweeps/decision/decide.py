@@ -1,8 +1,10 @@
 """Builds the answer to a goal from the rows of a sweep."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
+from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.sweeps.decision import wording
 from engine.sweeps.decision.answer import Decision, DecisionAxis, DecisionCell, DecisionResult
@@ -15,6 +17,7 @@ from engine.sweeps.decision.verdict import Candidate, candidates, rule
 from engine.sweeps.goal import SweepGoal
 from engine.sweeps.goal_checks import check_comparable, check_goal
 from engine.sweeps.grid import Sweep
+from engine.sweeps.reach import REACH_COLUMNS, Reaches
 
 Read = Callable[[list[str]], Iterable[Mapping[str, Sequence[Any]]]]
 """Takes the names of columns, and returns all finished rows in batches, with those of the columns that they have."""
@@ -55,6 +58,21 @@ def decide(sweep: Sweep, goal: SweepGoal, read: Read) -> Decision:
     )
 
 
+def starred_points(sweep: Sweep, metric: str, read: Read) -> set[int]:
+    """Return the points that a chart of the metric marks. A goal for this metric decides along the axes of its choices."""
+    reaches, goal = Reaches(sweep), sweep.goal
+    for columns in read(["point", *REACH_COLUMNS]):
+        reaches.add(columns)
+    judged, choose = set[int](), tuple[str, ...]()
+    if goal and goal.metric == metric:
+        with suppress(ScenarioError):  # the rows show that the metric cannot compare the choices
+            answer = decide(sweep, goal, read)
+            judged = {x.point for cell in answer.cells for x in cell.results if x.is_starred}
+            choose = answer.goal.choose
+    usual = reaches.starred([metric])
+    return judged | {point for point, axis, *_ in usual if sweep.axes[axis].columns[0].path not in choose}
+
+
 def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -> tuple[DecisionCell, str]:
     """Return a cell, and its reason as it follows a colon."""
     goal, seeds = evidence.goal, evidence.sweep.repetitions
@@ -71,7 +89,7 @@ def _cell(evidence: Evidence, layout: Layout, edges: Edges, at: Sequence[int]) -
             bounds=x.bounds,
             state=x.state,
             obstacle=wording.obstacle(x, layout, goal),
-            is_starred=x.obstacle == "reach",
+            is_starred=x.is_starred,
             is_variant=first_of_name.setdefault(x.name, x) is not x,
         )
         for x in ruling.ranked

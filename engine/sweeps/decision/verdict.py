@@ -19,7 +19,7 @@ from engine.run.measure.reach import Reach, Standing, recovery_standings, standi
 from engine.sweeps.decision.answer import BoundState, DecisionBound, DecisionEstimate, Verdict
 from engine.sweeps.decision.estimates import judged, lacks_runs, mean_of
 from engine.sweeps.decision.evidence import Evidence, Sample
-from engine.sweeps.goal import SweepGoal
+from engine.sweeps.goal import GoalBound, SweepGoal
 from engine.sweeps.metrics import declaration
 
 MARGIN = 0.05
@@ -46,6 +46,8 @@ class Candidate:
     """None if the choice misses a bound."""
     may_be_barred: bool = False
     """Whether its reach is too low only beside choices that may yet miss a bound."""
+    is_starred: bool = False
+    """Whether it cannot win, for whatever reason, and reaches clearly less than another choice."""
 
     @property
     def misses_bound(self) -> bool:
@@ -84,23 +86,27 @@ def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) 
         bounds = [judged(bound, sample) for bound in goal.bounds]
         cost = inf if mean.value is None else _sign(goal) * mean.value
         found.append(Candidate(k, name, point, sample, mean, bounds, reach, obstacle, cost))
-    sure = _standings([x for x in found if all(bound.state == "met" for bound in x.bounds)], goal)
-    for x, standing in _standings([x for x in found if not x.misses_bound], goal).items():
+    sure = _standings(
+        [x for x in found if all(bound.state == "met" for bound in x.bounds)], goal.metric, goal.bounds
+    )
+    for x, standing in _standings([x for x in found if not x.misses_bound], goal.metric, goal.bounds).items():
         x.standing = standing
         if standing["is_starred"] and not x.obstacle:
             x.may_be_barred = x in sure and not sure[x]["is_starred"]
             x.obstacle = None if x.may_be_barred else "reach"
+    for x, standing in _standings(found, goal.metric).items():
+        x.is_starred = standing["is_starred"] and x.state == "missed"
     return found
 
 
-def _standings(rivals: Sequence[Candidate], goal: SweepGoal) -> dict[Candidate, Standing]:
+def _standings(
+    rivals: Sequence[Candidate], metric: str, bounds: Sequence[GoalBound] = ()
+) -> dict[Candidate, Standing]:
     """Apply the rule on reach. A bound on deliveries leaves its caveats, and its stars for what the bound cannot see."""
-    bars, reaches = declaration(goal.metric).barred_by, [x.reach for x in rivals]
+    bars, reaches = declaration(metric).barred_by, [x.reach for x in rivals]
     usual, of_recovery = standings(reaches), recovery_standings(reaches)
     found = [standing_for(bars, x, of_recovery[k] if of_recovery else None) for k, x in enumerate(usual)]
-    if bounded := {declaration(x.metric).measures_deliveries for x in goal.bounds if x.at_most is None} - {
-        None
-    }:
+    if bounded := {declaration(x.metric).measures_deliveries for x in bounds if x.at_most is None} - {None}:
         by_reachable = standings([Reach(x.reachable) for x in reaches])
         for k, of_nodes in enumerate(standings([Reach(connected=x.connected) for x in reaches])):
             found[k]["is_starred"] &= "all" not in bounded and by_reachable[k]["is_starred"]

@@ -1,6 +1,6 @@
 /** Reads and writes sweep documents. The server validates them. */
 import type { Scenario } from '../run/scenario'
-import { GOAL_SEEDS, type SweepGoal } from '../wire/messages.gen'
+import { GOAL_SEEDS, ONE_SIDED_Z, type SweepGoal } from '../wire/messages.gen'
 
 export type Value = number | string | boolean | null | string[] | Record<string, unknown>
 
@@ -109,8 +109,11 @@ export function lengthOf(axis: Axis): number {
 /** Removes floating-point noise, so that 0.15000000000000002 becomes 0.15. */
 const tidy = (x: number): number => Number(x.toPrecision(12))
 
-/** The values of an axis, at most `most` of them. */
-export function valuesOf(axis: PlainAxis, most = 1000): Value[] {
+/** Rounds as the server does: a half goes to the even number. */
+const whole = (x: number): number => (Math.abs(x % 1) === 0.5 ? 2 * Math.round(x / 2) : Math.round(x))
+
+/** The values of an axis, at most `most` of them. A range is rounded if its field is an `integer`. */
+export function valuesOf(axis: PlainAxis, { most = 1000, integer = false } = {}): Value[] {
   if ('values' in axis) return axis.values.slice(0, most)
   const n = Math.min(most, lengthOf(axis))
   const at = (i: number): number => {
@@ -119,11 +122,15 @@ export function valuesOf(axis: PlainAxis, most = 1000): Value[] {
     if (axis.scale !== 'log') return axis.from + u * (axis.to - axis.from)
     return axis.from * (axis.to / axis.from) ** u
   }
-  return Array.from({ length: Math.max(0, n) }, (_, i) => tidy(at(i)))
+  return Array.from({ length: Math.max(0, n) }, (_, i) => (integer ? whole : tidy)(at(i)))
 }
 
 /** Returns a zipped axis with only the values whose entry in `kept` is true. */
-export function withOnly({ zip }: ZipAxis, kept: readonly boolean[]): ZipAxis {
+export function withOnly(
+  { zip }: ZipAxis,
+  kept: readonly boolean[],
+  isInteger: (path: string) => boolean,
+): ZipAxis {
   const some = <T>(list: readonly T[]): T[] => list.filter((_, i) => kept[i])
   return {
     zip: zip.map((axis) =>
@@ -131,7 +138,7 @@ export function withOnly({ zip }: ZipAxis, kept: readonly boolean[]): ZipAxis {
         ? axis
         : {
             path: axis.path,
-            values: some(valuesOf(axis)),
+            values: some(valuesOf(axis, { integer: isInteger(axis.path) })),
             ...('labels' in axis && axis.labels && { labels: some(axis.labels) }),
           },
     ),
@@ -144,9 +151,20 @@ export const pointsOf = (axes: readonly Axis[]): number => axes.reduce((n, axis)
 export const runsOf = (document: Pick<SweepDocument, 'axes' | 'repetitions'>): number =>
   pointsOf(document.axes) * document.repetitions
 
+/** Returns the seeds that the engine gives a goal by default (`with_goal_seeds`), which the form shows without asking. */
+export const seedsForGoal = ({ bounds }: SweepGoal): number =>
+  Math.max(
+    GOAL_SEEDS,
+    ...bounds.map(({ share }) =>
+      share && share < 1 ? Math.ceil((ONE_SIDED_Z ** 2 * share) / (1 - share)) : 0,
+    ),
+  )
+
 /** What the i-th value of an axis is called. */
 export function labelOf(axis: PlainAxis, i: number): string {
-  return (('labels' in axis && axis.labels?.[i]) || undefined) ?? valueText(valuesOf(axis, i + 1)[i])
+  return (
+    (('labels' in axis && axis.labels?.[i]) || undefined) ?? valueText(valuesOf(axis, { most: i + 1 })[i])
+  )
 }
 
 /** A value as text; objects by their name or kind. */
@@ -255,7 +273,7 @@ export function asSweep(value: unknown): SweepDocument {
     name: typeof given.name === 'string' ? given.name : '',
     base: given.base,
     axes,
-    repetitions: typeof given.repetitions === 'number' ? given.repetitions : given.goal ? GOAL_SEEDS : 1,
+    repetitions: typeof given.repetitions === 'number' ? given.repetitions : goal ? seedsForGoal(goal) : 1,
     first_seed: typeof given.first_seed === 'number' ? given.first_seed : 1,
     metrics: Array.isArray(given.metrics) ? given.metrics : [],
     ...(given.compare && { compare: toPath(given.compare) }),

@@ -381,9 +381,9 @@ export class Draft {
   narrow(whole: ZipAxis, kept: boolean[]): void {
     const path = pathOf(whole)
     this.narrowed = { ...this.narrowed, [path]: { whole, kept } }
-    this.axes = this.axes.map((old) =>
-      pathOf(old) !== path ? old : kept.every(Boolean) ? whole : withNames(withOnly(whole, kept), whole),
-    )
+    const isInteger = (own: string): boolean => Boolean(titleOfPath(own, this.fields).integer)
+    const axis = kept.every(Boolean) ? whole : withNames(withOnly(whole, kept, isInteger), whole)
+    this.axes = this.axes.map((old) => (pathOf(old) === path ? axis : old))
   }
 
   /** Adds a metric to the sweep or removes it. The last metric cannot be removed. */

@@ -1,12 +1,9 @@
 /** Proposes a goal for the axes of a draft, and keeps the two consistent. */
-import { GOAL_SEEDS, type SweepGoal } from '../wire/messages.gen'
+import type { SweepGoal } from '../wire/messages.gen'
 import { lengthOf, pathOf } from './document'
 import type { Axis } from './document'
 import { DELIVERS_ENOUGH, withMetric } from './goal/goal'
 import type { Measure } from './measures'
-
-/** The one-sided 95 % quantile of the normal distribution. */
-const Z = 1.6449
 
 /** Returns the paths of the axes among whose values a goal can choose. */
 export const choosable = (axes: readonly Axis[]): string[] =>
@@ -29,10 +26,3 @@ export function goalAlong(goal: SweepGoal | null, axes: readonly Axis[]): SweepG
   const choose = goal?.choose.filter((path) => axes.some((axis) => pathOf(axis) === path)) ?? []
   return goal && choose.length ? { ...goal, choose } : null
 }
-
-/** Returns the seeds that a goal needs. If all of n runs keep a limit, Wilson's lower limit of their share is n / (n + z²). */
-export const seedsForGoal = ({ bounds }: SweepGoal): number =>
-  Math.max(
-    GOAL_SEEDS,
-    ...bounds.map(({ share }) => (share && share < 1 ? Math.ceil((Z * Z * share) / (1 - share)) : 0)),
-  )

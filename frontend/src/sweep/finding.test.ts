@@ -275,30 +275,3 @@ describe('formatting of metric values', () => {
   it('gives a mean and its interval the same number of decimals', () =>
     expect(formatMean(6.081, 0.419, hops)).toEqual(['6.08', '0.42']))
 })
-
-describe('the headline for two axes', () => {
-  const axes = [
-    { path: 'radio.loss', values: [0, 0.1] },
-    { path: 'subscribers', values: [2, 6] },
-  ]
-  const [x = null, series = null] = dimensionsOf(axes, (path) => path.replace('radio.', ''))
-  const SUBSCRIBERS = 'the number of subscribers'
-  // Each case has the means for 2 and then 6 subscribers, without and with loss, and the half-widths of the intervals.
-  it.each([
-    [[0.9, 0.7, 0.8, 0.6], [], `Delivery ratio falls as loss grows, and falls as ${SUBSCRIBERS} grows`],
-    [[0.9, 0.7, 0.9, 0.7], [], `Delivery ratio falls as loss grows, and hardly depends on ${SUBSCRIBERS}`],
-    [
-      [0.9, 0.9, 0.9, 0.7], [],
-      `Delivery ratio falls as loss grows, but only with 6 subscribers; it falls as ${SUBSCRIBERS} grows, but only with a loss of 10 %`,
-    ],
-    [
-      [0.9, 0.8, 0.9, 0.7], [0.01, 0.2],
-      `Delivery ratio falls as loss grows, at least with 6 subscribers; the effect of ${SUBSCRIBERS} is not yet clear`,
-    ],
-    [[0.9, 0.7, 0.7, 0.9], [], `Delivery ratio depends on loss and on ${SUBSCRIBERS}`],
-    [[0.5, 0.5, 0.5, 0.5], [0.2, 0.2], `It is not yet clear whether delivery ratio depends on loss or on ${SUBSCRIBERS}`],
-  ])('words the means %j ± %j', (means, halves: number[], headline) => {
-    const cells = means.map((mean, k) => cell(k % 2, k >> 1, mean, halves[k] ?? 0.01))
-    expect(findingOf({ cells, measure: ratio, x, series, progress }).headline).toBe(headline)
-  }) // prettier-ignore
-})

@@ -4,12 +4,13 @@ import { sumBy } from '../util/lists'
 import { printedBy } from '../util/pythonFixture'
 import type { Decision, SweepSummary } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
-import { dimensionsOf } from './dimensionsFixture'
+import type { Dimension } from './dimensions'
 import type { SweepDocument } from './document'
 import { pageOf } from './pageFixture'
 
 interface Swept {
   document: SweepDocument
+  dims: Dimension[]
   summary: SweepSummary
   rows: Record<string, number>[]
   /** By metric. A metric that cannot compare the values has none. */
@@ -18,11 +19,10 @@ interface Swept {
 const { control, ...sweeps } = printedBy('tests.backend.jobs.impostor_sweeps') as Record<string, Swept>
 
 /** Returns the verdict on a metric, which the page shows with its notes, and the stars of the chart. */
-function page({ document, summary, decisions }: Swept, metric: string) {
-  const dims = dimensionsOf(document.axes, () => '')
+function page({ document, dims, summary, decisions }: Swept, metric: string) {
   const { verdict, contenders = [], notes = [] } = decisions[metric]?.cells[0] ?? {}
   const names = contenders.map((k) => ['Honest', 'Impostor'][k])
-  const starred = pageOf(document, dims, summary, metric).cells.map(({ biased }) => biased)
+  const starred = pageOf(document, dims, summary, metric, decisions[metric]).cells.map(({ biased }) => biased)
   return { verdict, names, notes: notes.join(' '), starred }
 }
 const wins = ({ verdict, names }: ReturnType<typeof page>, name: string): boolean =>

@@ -1,5 +1,5 @@
 /** Lets tests read what the result page says about a finished sweep. */
-import type { SweepSpread, SweepSummary } from '../wire/messages.gen'
+import type { Decision, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
 import type { Dimension } from './dimensions'
 import { runsOf } from './document'
@@ -27,15 +27,16 @@ export function summaryOf(
   return summaryOfDots({ of: 0, points })
 }
 
-/** Returns the first chart of the sweep for this metric, with the headline that it has without a goal. */
+/** Returns the first chart of the sweep for this metric, with the stars of a `decision`, and the headline without it. */
 export function pageOf(
   document: SweepDocument,
   dims: readonly Dimension[],
   summary: SweepSummary,
   metric = document.metrics[0] ?? '',
+  decision: Decision | null = null,
 ): Answer & { view: View; cells: Cell[] } {
   const view = defaultView(document, dims, [metric])
-  const [runs, cells] = [runsOf(document), cellsOf(summary, dims, view, document.compare)]
+  const [runs, cells] = [runsOf(document), cellsOf(summary, dims, view, document.compare, decision)]
   const finding = findingOf({
     cells,
     measure: measureOf(metric),

@@ -157,7 +157,7 @@ it.each(['facet=topology.mean_degree', 'series=topology.mean_degree', 'at.topolo
       x: dim(view.x),
       series: dim(view.series),
       facet: dim(view.facet),
-      whole: cellsOf(relative.summary!, three, view, 'protocol', []),
+      whole: cellsOf(relative.summary!, three, view, 'protocol', null, []),
       relative,
       progress: { state: 'final', runs: 24, done: 24, failed: 0, truncated: false },
     })

@@ -24,7 +24,7 @@ import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary } from './fields'
 import type { Progress } from './finding'
-import { cellAt, withStarsOf } from './goal/cells'
+import { cellAt } from './goal/cells'
 import { Decisions } from './goal/decisions.svelte'
 import { metricOf } from './goal/goal'
 import { shownGoal } from './goal/shownGoal'
@@ -146,8 +146,8 @@ export class Result {
   readonly dots = $derived((this.relative ?? this.recorded).dots)
   readonly cells = $derived.by((): Cell[] => {
     if (!this.shownSummary || !this.view) return []
-    const cells = cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
-    return withStarsOf(this.goal && this.decisions.shown, cells)
+    const decision = this.decisions.answerTo(this.goal)
+    return cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare, decision)
   })
   /** The recorded families of metrics, beginning with the family of the chart's metric. */
   readonly families = $derived(familiesAmong(this.metrics, this.view?.metric))

@@ -2,11 +2,12 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { sweepPage } from '../state/sweepPage.svelte'
 import { api } from '../wire/api'
-import { CLOSE } from '../wire/messages.gen'
+import { CLOSE, type Job } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { dimensionsOf } from './dimensionsFixture'
 import { parseGoal } from './goal/goalUrl'
 import { Result } from './result.svelte.js'
+import { whyEmpty } from './resultText'
 
 vi.mock('./runSession.svelte', () => ({ RunSession: vi.fn<() => void>() }))
 
@@ -54,11 +55,17 @@ afterEach(() => {
 it('the visitor’s goal gets the seeds that it needs, and survives a further axis', async () => {
   const result = await opened()
   result.setGoal(GOAL)
-  expect(result.rerun.moreSeeds).toBe(25)
+  expect(result.rerun.moreSeeds).toBe(30)
+  result.setGoal({ ...GOAL, bounds: [{ ...GOAL.bounds[0]!, share: 0.95 }] })
+  expect(result.rerun.moreSeeds).toBe(52)
+  result.setGoal(GOAL)
   result.draft.axes = [...result.draft.axes, { path: 'topology.n', values: [3, 4] }]
   await result.rerun.addSeeds()
   expect(parseGoal(new URLSearchParams(sweepPage.chart))).toEqual(GOAL)
 })
+
+it('a finished sweep whose summary has not arrived does not claim to simulate', () =>
+  expect(whyEmpty({ state: 'done', done: 20 } as Job)[0]).toBe('Loading the results'))
 
 it('the address names an owner’s goal that its readers would not get', async () => {
   const { address } = await opened(undefined, GOAL)

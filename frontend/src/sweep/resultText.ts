@@ -26,7 +26,8 @@ export function headlineOf(result: Result): Answer {
       answer('The summary lacks these points')
     )
   }
-  const whole = view && shownSummary ? cellsOf(shownSummary, dims, view, result.document?.compare, []) : []
+  const whole =
+    view && shownSummary ? cellsOf(shownSummary, dims, view, result.document?.compare, null, []) : []
   return findingOf({ cells, whole, measure, ...shown, progress, held, relative })
 }
 
@@ -71,7 +72,6 @@ export function whyEmpty(job: Job | null): string[] {
       outdated || !yours ? '' : 'You can resume it at any time.',
     ]
   if (state === 'queued') return ['Waiting for its turn', reason ?? later]
-  return doing && !done
-    ? [capitalise(doing), later]
-    : ['Simulating the first runs', 'The chart grows as they finish.']
+  if (state === 'done' || done) return ['Loading the results', '']
+  return doing ? [capitalise(doing), later] : ['Simulating the first runs', 'The chart grows as they finish.']
 }

@@ -1,6 +1,7 @@
 /** Selects the points of a sweep that a chart shows. */
 import { maxBy } from '../util/lists'
 import type {
+  Decision,
   Incomparable,
   Standing,
   SweepDots,
@@ -175,18 +176,23 @@ export function fixedAxes(view: View, dims: readonly Dimension[]): { dim: Dimens
 /**
  * Returns the points that a view shows, as cells sorted by facet, series and x. The stars refer to the `compared` axis if
  * the view shows it, and otherwise to an axis that is no number. Other axes show trends, which keep all their points.
+ * Along the axes of its choices, the `decision` gives the stars, because it follows the goal.
  */
 export function cellsOf(
   summary: SweepSummary,
   dims: readonly Dimension[],
   view: View,
   compared: string | null = null,
+  decision: Decision | null = null,
   held = fixedAxes(view, dims),
 ): Cell[] {
   const roles = rolesOf(view)
   const place = places(dims)
   const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
   const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)
+  const results = decision?.cells.flatMap((cell) => cell.results) ?? []
+  const starred = new Set(results.filter(({ is_starred }) => is_starred).map(({ point }) => point))
+  const unjudged = ranked && !decision?.goal.choose.includes(ranked.key) ? ranked.key : null
   const obstacles = (summary.incomparable ?? [])
     .filter(({ metric, axis }) => metric === view.metric && shown.some(({ key }) => key === axis))
     .map(({ axis, points, reason, instead }) => ({ axis, points: new Set(points), why: { reason, instead } }))
@@ -199,7 +205,8 @@ export function cellsOf(
       )
       if (Math.min(xi, si, fi) < 0) return []
       const standings = standingsFor(point, view.metric)
-      const biased = Boolean((ranked && standings[ranked.key]?.is_starred) || spread.unhealed)
+      const isStarred = starred.has(point.point) || (unjudged && standings[unjudged]?.is_starred)
+      const biased = Boolean(isStarred || spread.unhealed)
       const cell: Cell = { point: point.point, xi, si, fi, spread, biased, standings }
       for (const { axis, points, why } of obstacles)
         if (points.has(cell.point)) cell.incomparable = { ...cell.incomparable, [axis]: why }

@@ -4,7 +4,8 @@ import type { Scenario } from '../run/scenario'
 import { SCHEMA } from '../wire/schemaFixture'
 import { asSweep, withChanges } from './document'
 import type { Axis, SweepDocument } from './document'
-import { phrasesOf } from './sentence'
+import type { SweepField } from './fields'
+import { enteredValues, phrasesOf } from './sentence'
 
 const schema = { ...SCHEMA, $defs: { ...SCHEMA.$defs, gnp: { ...SCHEMA.$defs?.['gnp'], random: true } } }
 const NAMES = { protocol: 'PSVR', measure: 'delay', fields: [], schema, networks: [] }
@@ -32,6 +33,16 @@ const said = (document: SweepDocument): string =>
   phrasesOf(document, NAMES)
     .map(({ lead, text }) => `${lead} [${text}]`)
     .join(' ')
+
+it.each<[Axis, string[]]>([
+  [{ path: 'topology.n', from: 2, to: 7, count: 3 }, ['2', '4', '7']],
+  [{ path: 'topology.n', from: 2, to: 5, count: 3 }, ['2', '4', '5']],
+  [{ path: 'duration_s', from: 1000.5, to: 1001.5, count: 2 }, ['1,000.5 s', '1,001.5 s']],
+  [{ path: 'protocol', values: [{ name: 'a' }, { name: 'a', params: {} }] }, ['a (no. 1)', 'a (no. 2)']],
+])('the form tells apart the values that the server will use for %j', (axis, texts) => {
+  const fields = [{ path: 'topology.n', title: 'Nodes', unit: '', integer: true }] as SweepField[]
+  expect(enteredValues(axis, fields)).toEqual(texts)
+})
 
 describe('the sentence of a sweep', () => {
   it.each<[string, SweepDocument]>([

@@ -110,12 +110,13 @@ function nounOf(path: string, { fields }: Names): string {
 /** Returns the values of an axis's first field as the form has them. The server names them once they have results. */
 export function enteredValues(axis: Axis, fields: readonly SweepField[]): string[] {
   const first = plainAxes(axis)[0]!
-  const { unit, integer } = titleOfPath(first.path, fields)
-  return valuesOf(first).map((value, i) => {
+  const { unit, integer = false } = titleOfPath(first.path, fields)
+  const texts = valuesOf(first, { integer }).map((value, i) => {
     if (typeof value !== 'number' || ('labels' in first && first.labels)) return labelOf(first, i)
-    const number = integer ? Math.round(value) : 'values' in first ? value : Number(value.toPrecision(4))
-    return isShare(first.path) ? asPercent(number) : `${formatNumber(number)} ${unit}`.trimEnd()
+    return isShare(first.path) ? asPercent(value) : `${formatNumber(value)} ${unit}`.trimEnd()
   })
+  const isRepeated = (text: string): boolean => texts.indexOf(text) !== texts.lastIndexOf(text)
+  return texts.map((text, i) => (isRepeated(text) ? `${text} (no. ${i + 1})` : text))
 }
 
 /** The values of a longer axis are only counted. */

@@ -606,7 +606,7 @@ export interface DecisionResult {
   state: 'met' | 'missed' | 'unclear';
   /** a sentence that says why it cannot win, apart from the bounds */
   obstacle: string | null;
-  /** the obstacle is that it reaches clearly less than a rival */
+  /** it cannot win, and reaches clearly less than another choice */
   is_starred: boolean;
   /** an earlier result of the cell has the same `name` */
   is_variant: boolean;
@@ -4250,6 +4250,7 @@ export const CLOSE = {
 } as const;
 export const DROP_REASONS = ['loss', 'dead-link', 'dead-node', 'filtered', 'fading', 'collision', 'busy', 'command', 'too-long'] as const;
 export const GOAL_SEEDS = 30;
+export const ONE_SIDED_Z = 1.6448536269514722;
 export const KEPT_AIRS = 4;
 export const MIN_SPEED = 0.1;
 export const MAX_SPEED = 100;

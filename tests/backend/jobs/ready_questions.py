@@ -216,7 +216,12 @@ def automatic(document):
     return foreseen_values(load_sweep(document, checked=True))
 
 
-TASKS = {"check": check, "simulate": simulate, "automatic": automatic}
+def dims(document):
+    """Return the words for the axes of a sweep, as the server tells them to the web UI."""
+    return chart_names(load_sweep(document)).model_dump()["axes"]
+
+
+TASKS = {"dims": dims, "check": check, "simulate": simulate, "automatic": automatic}
 
 if __name__ == "__main__":
     if sys.argv[1] == "starts":

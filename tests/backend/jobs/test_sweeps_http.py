@@ -252,7 +252,8 @@ def test_a_visitors_goal_is_answered_from_the_rows_and_changes_nothing(
     assert table["radio.loss"].tolist() == [0, 0.1, 0.2]
     assert table["reason"].tolist() == [x["reason"] for x in answer["cells"]]
     assert (table["verdict"][0], table["choices"][0]) == ("winner", ["five"])
-    assert exported.decision.attrs["headline"] == get(finished, "/decision").json()["headline"]
+    headline = get(finished, "/decision").json()["headline"]
+    assert exported.decision.attrs["headline"] == f"{headline} (provisional)"
 
 
 def test_the_exported_files_of_a_sweep_contain_every_run(finished: tuple[Serving, str]) -> None:

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from engine.run.measure.metrics import METRICS
 from engine.sweeps import load_sweep, sweep_id
 from engine.sweeps.decision.answer import Decision
-from engine.sweeps.decision.decide import decide
+from engine.sweeps.decision.decide import decide, starred_points
 from engine.sweeps.decision.estimates import mean_of, share_of
 from engine.sweeps.goal import GOAL_SEEDS
 from tests.engine.support import document_of
@@ -28,14 +28,14 @@ WOBBLE = (-1, 1, 0, -0.5, 0.5)
 """Has the mean 0. In ten runs, the 95 % interval of the mean is ±0.533."""
 
 
-def answer(
+def swept(
     row: Callable[..., dict[str, Any] | None],
     axes: Sequence[Any] = (THREE,),
     bounds: Sequence[Any] = (),
     seeds: int = 10,
     **goal: Any,
-) -> Decision:
-    """Decide a sweep in which `row(repetition, *indices on the axes)` gives a run, or None if it is unfinished."""
+):
+    """Return a sweep and a reader of its rows. `row(repetition, *indices on the axes)` is a run, or None if unfinished."""
     goal = (
         {"choose": ["protocol"], "bounds": list(bounds)}
         | ({} if "maximise" in goal else {"minimise": "bytes"})
@@ -50,7 +50,12 @@ def answer(
             ratio = own.get("delivery_ratio", 1)
             counts = {"delivery_ratio": ratio, "received": 100 * ratio, "subscribed": 100, "expected": 100}
             rows.append({"point": point, "seed": k + 1} | ({} if "error" in own else counts) | own)
-    return decide(sweep, sweep.goal, lambda names: [{x: [each.get(x) for each in rows] for x in names}])
+    return sweep, lambda names: [{x: [each.get(x) for each in rows] for x in names}]
+
+
+def answer(*args: Any, **goal: Any) -> Decision:
+    sweep, read = swept(*args, **goal)
+    return decide(sweep, sweep.goal, read)
 
 
 def outcome(decision: Decision, cell: int = 0) -> tuple[str, list[str]]:
@@ -91,6 +96,7 @@ def test_paired_differences_decide_although_the_seeds_differ_far_more(means, noi
     decision = answer(row)
     assert (outcome(decision), decision.cells[0].reason) == (expected, reason)
     assert decision.headline == f"Fewest bytes sent: {reason}"
+    assert decision.standalone_headline == f"Fewest bytes sent: {reason} (provisional)"
     assert decision.cells[0].needs_seeds == (expected[0] == "open")
 
 
@@ -183,6 +189,20 @@ def test_a_bound_on_the_delivery_ratio_does_not_excuse_cutting_subscribers_off(g
     assert outcome(answer(row, bounds=[bound], **goal)) == ("winner", [winner])
 
 
+@pytest.mark.parametrize("flaw", [{"delivery_ratio": 0}, {"delivery_ratio": 0.41}])
+def test_a_choice_with_a_low_reach_keeps_its_star_if_it_is_out_for_another_reason(flaw):
+    (cell,) = answer(lambda k, j: {"bytes": 1 + j} | ({} if j else flaw), bounds=[ENOUGH]).cells
+    assert [x.choice for x in cell.results if x.is_starred] == [0]
+
+
+@pytest.mark.parametrize(
+    ("enough", "metric", "starred"), [(0.8, "bytes", set()), (0.95, "bytes", {0}), (0.8, "delay_s", {0})]
+)
+def test_a_plot_has_the_stars_of_the_verdict_if_it_shows_the_metric_of_the_goal(enough, metric, starred):
+    sweep, read = swept(three_ratios, bounds=[ENOUGH | {"at_least": enough}])
+    assert starred_points(sweep, metric, read) == starred
+
+
 def test_a_bound_on_deliveries_does_not_let_a_network_heal_fastest_by_falling_apart():
     def row(k, j):
         return {"healed_s": 1 + j, "connected_share": 1 if j else 0.2, "delivery_ratio": 1 if j else 0.8}
@@ -261,6 +281,15 @@ def test_a_new_document_with_a_goal_gets_enough_seeds_and_a_stored_one_keeps_its
     assert sweep_id(stored) == sweep_id(load_sweep(stored.with_goal)) == sweep_id(load_sweep(plain))
 
 
+@pytest.mark.parametrize(("share", "seeds"), [(0.9, 30), (0.95, 52), (0.99, 268)])
+def test_a_bound_on_a_share_gets_the_seeds_that_can_show_it(share, seeds):
+    goal = {"minimise": "bytes", "bounds": [ENOUGH | {"share": share}], "choose": ["protocol"]}
+    base = document_of("psvr", {"kind": "line", "n": 5}, [], 5)
+    assert load_sweep({"version": 1, "base": base, "axes": [THREE], "goal": goal}).repetitions == seeds
+    assert share_of(seeds, seeds).low >= share
+    assert seeds == GOAL_SEEDS or share_of(seeds - 1, seeds - 1).low < share
+
+
 def test_a_verdict_of_fewer_seeds_is_provisional():
     few, enough = (answer(three_ratios, seeds=seeds) for seeds in (GOAL_SEEDS - 1, GOAL_SEEDS))
     assert "provisional" in few.provisional
@@ -287,8 +316,8 @@ def test_a_parameter_without_a_title_is_named_by_its_name():
     limits = {"path": "protocol.params.hop_limit", "values": [1, 3]}
     two = {"path": "protocol", "values": [{"name": "managed-flooding"}, {"name": "flooding"}]}
     decision = answer(lambda k, j, limit: {"bytes": 1 + (limit != j)}, [two, limits])
-    assert [cell.label for cell in decision.cells] == ["hop_limit 1", "hop_limit 3"]
-    assert "with hop_limit 1" in decision.headline
+    assert [cell.label for cell in decision.cells] == ["hop limit 1", "hop limit 3"]
+    assert "with a hop limit of 1" in decision.headline
 
 
 def test_a_run_that_never_heals_counts_against_a_share_and_misses_a_bound_on_the_mean():

@@ -63,7 +63,11 @@ export function scenarioAt({ base, axes }: SweepDocument, at: readonly number[])
   let scenario: unknown = base
   for (const [k, axis] of axes.entries())
     for (const plain of plainAxes(axis))
-      scenario = withValue(scenario, plain.path.split('.'), valuesOf(plain, (at[k] ?? 0) + 1).at(-1))
+      scenario = withValue(
+        scenario,
+        plain.path.split('.'),
+        valuesOf(plain, { most: (at[k] ?? 0) + 1 }).at(-1),
+      )
   return scenario as Scenario
 }
 

@@ -3,7 +3,6 @@ import { protocolColors } from '../../canvas/protocolColors'
 import type { ThemeName } from '../../util/embedding'
 import { count } from '../../util/format'
 import type { Decision, DecisionAxis, DecisionCell } from '../../wire/messages.gen'
-import type { Cell } from '../results'
 
 /** A line of a cell. `name` is the name of the choice whose colour it has. */
 export interface Line {
@@ -23,18 +22,6 @@ export function colorsByName({ choices }: Decision, theme: ThemeName): Map<strin
 /** Returns the cell at these indices by path. A missing index means the first value. */
 export const cellAt = ({ axes, cells }: Decision, fixed: Record<string, number>): DecisionCell | undefined =>
   cells.find(({ at }) => axes.every(({ path }, k) => at[k] === (fixed[path] ?? 0))) ?? cells[0]
-
-/** Returns the cells of a chart with the stars of the verdict, which follows the goal, for the axes to choose among. */
-export function withStarsOf(decision: Decision | null, cells: Cell[]): Cell[] {
-  if (!decision) return cells
-  const results = decision.cells.flatMap((cell) => cell.results)
-  const starred = new Set(results.filter(({ is_starred }) => is_starred).map(({ point }) => point))
-  return cells.map((cell) => {
-    const isJudged = decision.goal.choose.some((path) => cell.standings?.[path]?.is_starred)
-    const biased = starred.has(cell.point) || (isJudged ? Boolean(cell.spread.unhealed) : cell.biased)
-    return { ...cell, biased }
-  })
-}
 
 /** Formats the winner's difference from the runner-up. It avoids "+0 %", and "−100 %" while something is left. */
 function marginText(margin: number | null): string {

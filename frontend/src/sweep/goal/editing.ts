@@ -1,7 +1,8 @@
 /** Adds and changes the goal of a draft. */
 import type { SweepGoal } from '../../wire/messages.gen'
 import type { Draft } from '../draft.svelte'
-import { firstGoal, seedsForGoal } from '../draftGoal'
+import { seedsForGoal } from '../document'
+import { firstGoal } from '../draftGoal'
 import { DELIVERY_RATIO, measureOf } from '../measures'
 import { totalOf } from '../stacks/families'
 import { metricOf } from './goal'

@@ -50,17 +50,15 @@ export function extended(
 
   function grown(member: Member): Member | null {
     if ('times' in member) return member
-    const values = valuesOf(member)
+    const { lo = -Infinity, hi = Infinity, integer = false } = limitsOf(member.path) ?? {}
+    const values = valuesOf(member, { integer })
     if (('labels' in member && member.labels) || !values.every((value) => typeof value === 'number'))
       return null
-    const { lo = -Infinity, hi = Infinity, integer } = limitsOf(member.path) ?? {}
-    const whole = (x: number): number => (integer ? Math.round(x) : x)
     const wanted = beyond(values[inner!]!, values[outer!]!, values[third ?? -1])
-    const value = Math.max(lo, Math.min(hi, whole(wanted)))
-    const all = values.map(whole)
-    return member.path === path && all.includes(value)
+    const value = Math.max(lo, Math.min(hi, integer ? Math.round(wanted) : wanted))
+    return member.path === path && values.includes(value)
       ? null
-      : { path: member.path, values: all.toSpliced(at, 0, value) }
+      : { path: member.path, values: values.toSpliced(at, 0, value) }
   }
   const members = membersOf(axis).map(grown)
   if (!members.every((member) => member !== null)) return null

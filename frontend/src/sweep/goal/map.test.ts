@@ -2,13 +2,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Scenario } from '../../run/scenario'
 import { range } from '../../util/lists'
-import type { Decision, DecisionCell } from '../../wire/messages.gen'
+import type { Decision, DecisionCell, Standing } from '../../wire/messages.gen'
 import { formatView, parseView } from '../chartUrl'
 import { dimensionsOf } from '../dimensionsFixture'
 import { asSweep, type Axis } from '../document'
 import { measureOf } from '../measures'
-import { chartsOf, defaultView, type Cell, type View } from '../results'
-import { cellAt, linesOf, withStarsOf } from './cells'
+import { summaryOf } from '../pageFixture'
+import { cellsOf, chartsOf, defaultView, type View } from '../results'
+import { cellAt, linesOf } from './cells'
 import { extended } from './extension'
 import { layoutOf } from './layout'
 import { rivalsOf, sideBySide } from './rivals'
@@ -49,13 +50,18 @@ it.each<[Partial<DecisionCell>, string[]]>([
   expect(linesOf(cell as DecisionCell, decisionOf(), 3).map(({ text }) => text)).toEqual(lines),
 )
 
-it('a chart has the stars of the verdict, unless they concern another axis', () => {
-  const cell = (point: number, axis: string, biased = true) =>
-    ({ point, biased, spread: {}, standings: { [axis]: { is_starred: biased } } }) as unknown as Cell
-  const cells = [cell(0, 'protocol'), cell(1, 'radio'), cell(2, 'protocol', false)]
+it.each([
+  ['protocol', [false, false, true]],
+  ['radio', [true, false, true]],
+])('a chart that compares the %s has the stars of the verdict, and those of other axes', (path, stars) => {
+  const document = asSweep({ base: {}, axes: [{ path, values: ['a', 'b', 'c'] }] })
+  const dims = dimensionsOf(document.axes)
+  const summary = summaryOf(dims, 'bytes', [{}, {}, {}])
+  summary.points[0]!.standings = { [path]: { is_starred: true } as Standing }
   const results = range(3).map((point) => ({ point, is_starred: point === 2 }))
   const decision = { goal: GOAL, cells: [{ results }] } as Decision
-  expect(withStarsOf(decision, cells).map(({ biased }) => biased)).toEqual([false, true, true])
+  const cells = cellsOf(summary, dims, defaultView(document, dims, ['bytes']), path, decision)
+  expect(cells.map(({ biased }) => biased)).toEqual(stars)
 })
 
 it('a sweep in which each node fails in turn has no winner map', () => {

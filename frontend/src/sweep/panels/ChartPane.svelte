@@ -77,12 +77,15 @@
     const more = others.length ? ` (and caveats in ${plural(others.length, 'more case')})` : ''
     return `${capitalise(first.label)}${more}: ${first.notes[0]}`
   })
+  const bounded = $derived(
+    goal?.bounds.length &&
+      `The headline is about the goal, with ${andList(goal.bounds.map((bound) => boundText(bound, result.measureOf(bound.metric))))}.`,
+  )
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
     [
       result.addressNote,
-      goal?.bounds.length &&
-        `The headline is about the goal, with ${andList(goal.bounds.map((bound) => boundText(bound, result.measureOf(bound.metric))))}.`,
+      bounded,
       goal && (view?.goal ?? result.document?.goal) && decisions.shown?.provisional,
       caveats,
       decisions.problem && `There is no verdict: ${decisions.problem.message}.`,
@@ -95,6 +98,10 @@
     ]
       .filter(Boolean)
       .join(' '),
+  )
+  /** An exported chart has the verdict as its title, so its caption has what qualifies the verdict. */
+  const exported = $derived(
+    [under, thinned, bounded, goal && decisions.shown?.provisional, caveats].filter(Boolean).join(' '),
   )
   const headline = $derived.by(() => {
     if (goal && decisions.shown) {
@@ -192,12 +199,7 @@
 {:else if view && spec}
   {#if gaps}<p class="help">{gaps}</p>{/if}
   <div class={['figure', view.chart === 'table' ? 'tabular' : 'panels']} style:--panels={spec.facets.length}>
-    <Chart
-      {result}
-      {spec}
-      title={finding.headline}
-      caption="{[under, thinned].join(' ').trim()} Engine {job?.engine}."
-    />
+    <Chart {result} {spec} title={finding.headline} caption="{exported} Engine {job?.engine}." />
   </div>
 {/if}
 <div class="bottom">
