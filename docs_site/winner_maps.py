@@ -3,7 +3,6 @@
 from backend import examples
 from backend.settings import ROOT
 from docs_site.markup import blocks, table
-from engine.sweeps.goal import GOAL_SEEDS
 from ringcast.research import winner_maps as maps
 
 PAGE = ROOT / "docs" / "comparison.md"
@@ -41,12 +40,4 @@ def _map(name: str) -> str:
         for radio, title in _RADIOS.items()
         for y, y_name in zip(ys, y_names, strict=True)
     ]
-    few = [
-        f"{n} seeds on the {title} radio"
-        for radio, title in _RADIOS.items()
-        if (n := maps.seeds(name, radio)) < GOAL_SEEDS
-    ]
-    doubt = f"; provisional, with {' and '.join(few)}" * bool(few)
-    return blocks(
-        f"**{document['name']}** {caption} (`{name}`{doubt}):", table(["radio", y_title, *columns], rows)
-    )
+    return blocks(f"**{document['name']}** {caption} (`{name}`):", table(["radio", y_title, *columns], rows))

@@ -1,7 +1,6 @@
 """Defines the cards of the ready winner maps, with the engine's stored verdicts on the ideal radio."""
 
 from backend import examples
-from engine.sweeps.goal import GOAL_SEEDS
 from ringcast.research import winner_maps as maps
 from ringcast.research.figures.systems_runs import sweep
 from tools import card_parts as parts
@@ -33,8 +32,6 @@ def _card(name: str, x: str, y: str, caveat: str, setting: str) -> Card:
     document, cells, (xs, ys) = examples.document(name), maps.stored(name, maps.IDEAL), maps.values(name)
     rows = [{"name": at, "cells": [_cell(cells[column, at]) for column in xs]} for at in reversed(ys)]
     setting = f"PSVR, Shen, RingPS and flooding run on {{n}} nodes with an ideal radio. {setting}"
-    if (seeds := maps.seeds(name, maps.IDEAL)) < GOAL_SEEDS:
-        caveat += f" Provisional: {seeds}\xa0seeds."
     return {
         "name": name,
         "title": document["name"],

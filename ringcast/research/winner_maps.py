@@ -56,7 +56,6 @@ def values(name: str) -> tuple[list[str], list[str]]:
 
 def rows(name: str, radio: str, answer: Decision) -> Iterator[Row]:
     """Return the rows of DATA for a map. `x` and `y` are the values of its first two axes."""
-    repetitions = str(examples.document(name)["repetitions"])
     for cell in answer.cells:
         x, y = (axis.names[j] for axis, j in zip(answer.axes, cell.at, strict=True))
         for result in cell.results:
@@ -83,7 +82,6 @@ def rows(name: str, radio: str, answer: Decision) -> Iterator[Row]:
                 "contends": "yes" if result.choice in cell.contenders else "no",
                 "verdict": cell.verdict,
                 **{key: "" if value is None else f"{value:.6g}" for key, value in numbers.items()},
-                "seeds": repetitions,
                 "engine": ENGINE_VERSION,
             }
 
@@ -94,11 +92,6 @@ def stored(name: str, radio: str) -> dict[tuple[str, str], list[Row]]:
     table = csv.DictReader(DATA.read_text("utf-8").splitlines())
     own = (row for row in table if (row["sweep"], row["radio"]) == (name, radio))
     return {at: list(cell) for at, cell in groupby(own, lambda row: (row["x"], row["y"]))}
-
-
-def seeds(name: str, radio: str) -> int:
-    """Return the number of seeds behind the stored verdicts of a map."""
-    return int(next(iter(stored(name, radio).values()))[0]["seeds"])
 
 
 def contenders(cell: Sequence[Row]) -> list[str]:

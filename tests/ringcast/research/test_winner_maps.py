@@ -85,9 +85,8 @@ def test_the_stored_verdict_of_a_cell_is_what_its_runs_still_give(name, radio):
     document = maps.document(name, radio)
     x, y, protocols = document["axes"]
     one_cell = [x | {"values": x["values"][1:2]}, y | {"values": y["values"][1:2]}, protocols]
-    seeds = maps.seeds(name, radio)
-    sweep = load_sweep(document | {"axes": one_cell, "method": "compiled", "repetitions": seeds})
+    sweep = load_sweep(document | {"axes": one_cell, "method": "compiled"})
     runs = list(map(Player(sweep).row, range(sweep.runs)))
     answer = decide(sweep, sweep.goal, lambda names: [{key: [run.get(key) for run in runs] for key in names}])
-    found = [row | {"seeds": str(seeds)} for row in maps.rows(name, radio, answer)]
+    found = list(maps.rows(name, radio, answer))
     assert found == stored(name, radio)[found[0]["x"], found[0]["y"]], "ringcast study winner-maps --out DIR"
