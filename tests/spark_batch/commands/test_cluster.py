@@ -191,8 +191,8 @@ def _events(driver: Path, kind: str) -> list[dict]:
 
 def _twins(driver: Path) -> list[dict]:
     """Return the end events of the speculative tasks that have simulated a chunk successfully."""
-    stages = [event["Stage Info"] for event in _events(driver, "SparkListenerStageSubmitted")]
-    playing = {stage["Stage ID"] for stage in stages if "MapInArrow" in str(stage["RDD Info"])}
+    stages = _events(driver, "SparkListenerStageSubmitted")
+    playing = {x["Stage Info"]["Stage ID"] for x in stages if "Ringcast: runs of" in str(x["Properties"])}
     ended = [event for event in _events(driver, "SparkListenerTaskEnd") if event["Stage ID"] in playing]
     return [e for e in ended if e["Task Info"]["Speculative"] and e["Task End Reason"]["Reason"] == "Success"]
 
