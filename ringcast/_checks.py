@@ -21,6 +21,8 @@ from engine.core.promises import Promise
 from engine.documents.field_types import as_whole
 from engine.documents.limits import MAX_SEED
 from engine.plain.protocol import Protocol
+from engine.plugin_reload import current_plugins
+from engine.registry import protocol as protocol_named
 from ringcast._labels import builtin
 from ringcast._plain import Converter
 from ringcast.headless.check_pool import MAX_PROCESSES, Pool
@@ -79,6 +81,9 @@ def check(
     for name in names:
         if name not in list(Promise):
             raise ScenarioError("promises", name, ", ".join(Promise), "unknown promise")
+    if isinstance(protocol, str) and not protocol.endswith(".py"):
+        with current_plugins() as used:
+            used.append(protocol_named(protocol).name)
     with under_check(protocol) as chosen, progress_bar("check", 1) as bar:
 
         def show(progress: CheckProgress) -> None:

@@ -13,6 +13,7 @@ from engine.documents.code import REMEDY
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
+from engine.plugin_reload import current_plugins
 from engine.plugins.loaded_source import changed_files
 from engine.plugins.parts import own_functions
 from engine.scenario.earlier.files import scenario_in
@@ -66,6 +67,21 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
+    with current_plugins() as used:
+        sweep = _converted_sweep(given)
+        used += sweep.needed_names
+    sys.stderr.write(checks.notice(checks.of_documents(sweep)))
+    imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
+    for path in changed_files(f for spec in imported for f in own_functions(spec)):
+        warn(
+            f"{path} has changed since it was imported, so the sweep runs the code in memory, which may be older. "
+            "Reload this module and then each module that imports from it, and repeat your `from … import` "
+            "statements. You can also restart Python."
+        )
+    return sweep
+
+
+def _converted_sweep(given: Mapping[str, Any]) -> Sweep:
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
     axes: Any = document.get("axes")
     base, converted_axes = base_and_axes(
@@ -77,16 +93,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
     if is_list(axes):
         document["axes"] = converted_axes
     converter = Converter()
-    sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
-    sys.stderr.write(checks.notice(checks.of_documents(sweep)))
-    imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
-    for path in changed_files(f for spec in imported for f in own_functions(spec)):
-        warn(
-            f"{path} has changed since it was imported, so the sweep runs the code in memory, which may be older. "
-            "Reload this module and then each module that imports from it, and repeat your `from … import` "
-            "statements. You can also restart Python."
-        )
-    return sweep
+    return load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
 
 
 def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:

@@ -8,13 +8,14 @@ lazy import networkx as nx
 lazy import pandas as pd
 
 from backend import examples as built_in
+from engine.plugin_reload import current_plugins
 from engine.run.measure.costs import costs_of
 from engine.run.measure.metrics import Results
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import delays_s
 from ringcast import _accounts, _graphs, _notebook_picture
-from ringcast._documents import Source, read_scenario
+from ringcast._documents import Request, Source, read_scenario
 from ringcast._keywords import ScenarioFields
 from ringcast._messages import warn
 from ringcast._played import DELIVERY_COLUMNS, Played
@@ -40,7 +41,25 @@ def run(
     Issues a UserWarning for each warning of the run, for each note on a file, and if links are selected automatically.
     Raises: ScenarioError
     """
-    played = Played(lambda: read_scenario(scenario, fields), engine, interval_s)
+
+    def read() -> Request:
+        with current_plugins() as used:
+            request = read_scenario(scenario, fields)
+            used += [
+                request.scenario.protocol.name,
+                *(x.protocol.name for x in request.scenario.compare if x.protocol),
+            ]
+        return request
+
+    return _with_warnings(Played(read, engine, interval_s))
+
+
+def repeat(document: Source) -> Run:
+    """Simulate a stored scenario with the plug-ins as they are loaded, even if their files have changed."""
+    return _with_warnings(Played(lambda: read_scenario(document, {}), "auto"))
+
+
+def _with_warnings(played: Played) -> Run:
     if played.run.selected:
         warn(played.run.selection_note)
     for warning in all_warnings(played.run, played.books, after_warmup(played.run)):

@@ -23,6 +23,7 @@ from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.plain.protocol import Protocol
+from engine.plugin_reload import current_plugins
 from engine.plugins.classes import is_protocol_class
 from engine.registry import register
 
@@ -78,7 +79,8 @@ class Node:
             raise ScenarioError(
                 "params", repr(params), 'values by name, such as {"hello_s": 0.5}', "not a mapping of names"
             )
-        spec = real_protocol(protocol)
+        with current_plugins() as used:
+            used.append((spec := real_protocol(protocol)).name)
         self._program, self._settings = configure(spec, params or {}, nodes)
         self.name = f"{socket.gethostname()[:40]}-{secrets.token_hex(3)}" if name is None else str(name)
         self._has_fixed_name = name is not None
