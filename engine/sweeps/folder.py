@@ -43,6 +43,7 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import check_declared
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
+from engine.sweeps.stored_titles import with_titles
 from engine.sweeps.versions import FORMAT, VERSIONS, Versions, is_other_engine, other_engine
 
 PART = "part.parquet"
@@ -297,6 +298,9 @@ class Folder:
         """Load the sweep in this folder. Raises: ScenarioError"""
         sweep = self.load(self._read_document())
         check_declared(sweep.metrics)
+        if sweep.plugins:
+            with suppress(OSError):
+                sweep = with_titles(sweep, self.read(SOURCES_FILE))
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable
             if self.outdated and (points := (self.read_summary() or {}).get("points")):

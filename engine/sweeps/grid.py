@@ -8,7 +8,7 @@ axis changes these.
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from math import prod
 from typing import Any
@@ -47,6 +47,8 @@ class Sweep:
     goal: SweepGoal | None = None
     finished_protocols: frozenset[str] = frozenset()
     """In a job, the protocols whose runs all have rows already, so that their code is not needed."""
+    titles: Mapping[str, str] = field(default_factory=dict, compare=False)
+    """In stored results, the titles that the plug-ins had, by name."""
 
     # --- fields
 

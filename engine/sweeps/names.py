@@ -83,7 +83,7 @@ def _percentile(percent: str, title: str) -> str:
 
 
 class Names(MetricNames):
-    """The names in one sweep. A protocol whose plug-in is missing keeps the names that the document has."""
+    """The names in one sweep. The fields of a missing plug-in keep the names that the document has."""
 
     def __init__(self, sweep: Sweep) -> None:
         super().__init__({})
@@ -91,6 +91,7 @@ class Names(MetricNames):
         for name in sweep.protocol_names:
             with suppress(ScenarioError):
                 self.specs[name] = protocol(name)
+        self.titles = {name: spec.title for name, spec in self.specs.items()} | dict(sweep.titles)
         self.axes = [AxisNames(axis, self) for axis in sweep.axes]
 
     def point(self, point: int) -> str:
@@ -99,8 +100,8 @@ class Names(MetricNames):
 
     def protocol(self, name: str) -> str:
         """Return the title of a protocol, or its name if another protocol of the sweep has the same title."""
-        title = self.specs[name].title if name in self.specs else name
-        return name if any(x.title == title for other, x in self.specs.items() if other != name) else title
+        title = self.titles.get(name, name)
+        return name if any(x == title for other, x in self.titles.items() if other != name) else title
 
     def field(self, path: str) -> tuple[str, str]:
         """Return the title and the unit of a field of the scenario."""

@@ -23,8 +23,9 @@ def pack(sweep: Sweep) -> bytes:
     """Return the content of plugins.json. The sweep's plug-ins must be registered. Raises: ScenarioError"""
     entries = []
     for name in sweep.plugins:
-        entry = plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle", for_storage=True)
-        entries.append(entry | {"python": PYTHON})
+        spec = registry.protocol(name)
+        entry = plugin_transfer.packed(spec, "pyspark.cloudpickle", for_storage=True)
+        entries.append(entry | {"python": PYTHON, "title": spec.title})
     return json.dumps(entries, indent=1).encode()
 
 
