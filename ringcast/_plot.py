@@ -20,6 +20,7 @@ from ringcast._plot_layout import Layout
 from ringcast.research.plots import style_axes
 
 COLUMNS = 3
+_NOTES = "_ringcast notes"
 
 
 class PaperFigure(Figure):
@@ -31,10 +32,18 @@ class PaperFigure(Figure):
 
 
 def draw(
-    layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int], ax: Axes | Sequence[Axes] | None
+    layout: Layout,
+    metric: str,
+    summary: pd.DataFrame,
+    starred: set[int],
+    ax: Axes | Sequence[Axes] | None,
+    label: str = "",
 ) -> Figure:
     """Draw a metric or a family. `starred` has the points that a low reach favours. Raises: ScenarioError"""
-    drawing = (Stacks if metric in FAMILIES else Means)(layout, metric, summary, starred)
+    if label and metric in FAMILIES:
+        raise ScenarioError("label", label, "an Axes of its own for each plot", "stacked bars have no series")
+    arguments = layout, metric, summary, starred
+    drawing = Stacks(*arguments) if metric in FAMILIES else Means(*arguments, label)
     count = len(layout.panels)
     panels = _new_panels(count, drawing.height) if ax is None else list(np.ravel(np.array(ax, dtype=object)))
     if len(panels) != count or not all(isinstance(panel, Axes) for panel in panels):
@@ -73,8 +82,8 @@ def _new_panels(count: int, height: float) -> list[Any]:
 
 def _explain(figure: Figure, panel: Axes | None, drawing: Drawing) -> None:
     """Add the legend and the notes to a new figure, or to the first `panel` that the caller has given."""
-    if handles := drawing.handles:
-        entries = list(handles.values()), [fill(label, 30) for label in handles]
+    if handles := drawing.legend(panel):
+        entries = [handle for _, handle in handles], [fill(label, 30) for label, _ in handles]
         style: dict[str, Any] = {"frameon": False, "fontsize": "small", "handlelength": 2.6}
         legend = (
             panel.legend(*entries, **style)
@@ -84,11 +93,14 @@ def _explain(figure: Figure, panel: Axes | None, drawing: Drawing) -> None:
         for text in legend.get_texts():
             text.set(**PLAIN)
     width = 15 * figure.get_figwidth() * (panel.get_position().width if panel else 1)
-    if notes := "\n".join(fill(note, max(20, int(width))) for note in drawing.notes):
-        if panel:
-            below = panel.xaxis.label
-            panel.annotate(
-                notes, (0.5, 0), (0, -4), below, "offset points", ha="center", va="top", size="small"
+    filled = [fill(note, max(20, int(width))) for note in drawing.notes]
+    if notes := "\n".join(filled):
+        if earlier := next((x for x in (panel.texts if panel else ()) if x.get_label() == _NOTES), None):
+            earlier.set_text(
+                "\n".join([earlier.get_text(), *(x for x in filled if x not in earlier.get_text())])
             )
+        elif panel:
+            place: dict[str, Any] = {"ha": "center", "va": "top", "size": "small", "label": _NOTES}
+            panel.annotate(notes, (0.5, 0), (0, -4), panel.xaxis.label, "offset points", **place)
         else:
             figure.supxlabel(notes, x=0.01, ha="left", fontsize="small")

@@ -3,10 +3,10 @@
 Series differ in their markers and dashes, and the parts of a bar in their hatching, so that a figure works in grey.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from itertools import cycle
-from math import ceil, inf, isfinite, isnan, nan
+from itertools import cycle, islice
+from math import ceil, floor, inf, isfinite, isnan, log10, nan
 from textwrap import fill
 from typing import Any, NamedTuple
 
@@ -14,6 +14,8 @@ import numpy as np
 import pandas as pd
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
+from matplotlib.container import ErrorbarContainer
+from matplotlib.ticker import MaxNLocator
 from matplotlib.transforms import offset_copy
 
 from engine.run.measure.causes.kinds import CAUSES
@@ -28,6 +30,8 @@ COLOURS = ("#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#5
 """Okabe and Ito's colours for colour-blind readers, without yellow."""
 MARKERS, DASHES = "os^DvP<X>h", ("-", "--", "-.", ":")
 HATCHES = ("", "////", "....", "\\\\\\\\", "xxxx", "||||", "oo", "----", "++", "**")
+MOST_TICKS = 10
+BYTES = {"MB": 1e-6, "kB": 1e-3, "B": 1.0}
 
 
 class Mean(NamedTuple):
@@ -62,6 +66,10 @@ class Drawing:
     def finish(self, panel: Axes) -> None:
         """Adjust a panel after all panels, which may share their scales, have been drawn."""
 
+    def legend(self, given: Axes | None) -> list[tuple[str, Any]]:
+        """Return the labels and handles of the legend, which is in the caller's panel if that is `given`."""
+        return list(self.handles.items())
+
     def at(self, digits: Digits, metric: str | None = None) -> Mean:
         return self.means.get((self.layout.point(digits), metric or self.total), Mean())
 
@@ -95,8 +103,11 @@ class Drawing:
 class Means(Drawing):
     """Means with their intervals: lines over a numeric axis, and rows of points for categories."""
 
-    def __init__(self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int]) -> None:
+    def __init__(
+        self, layout: Layout, metric: str, summary: pd.DataFrame, starred: set[int], label: str
+    ) -> None:
         super().__init__(layout, metric, summary, starred)
+        self.label = label
         self.xs, self.series = layout.along(layout.x), layout.along(layout.series)
         self.numbers = layout.names.axes[layout.x] if layout.x is not None else None
         if not (self.numbers and self.numbers.is_ordered):
@@ -107,36 +118,59 @@ class Means(Drawing):
             self.notes["Each point has only one run, so there are no intervals."] = None
 
     def draw(self, panel: Axes, digits: Digits) -> None:
-        styles = zip(self.series, cycle(COLOURS), cycle(MARKERS), cycle(DASHES), strict=False)
-        for k, (own, colour, marker, dashes) in enumerate(styles):
+        # A panel may have the series of earlier plots. Their unit stays, and the new series go between them.
+        earlier, axis = len(_series_in(panel)), panel.yaxis if self.numbers else panel.xaxis
+        unit = axis.get_label_text().rpartition("(")[2].removesuffix(")")
+        if earlier and {unit, self.unit} <= BYTES.keys():
+            self.unit, self.factor = unit, BYTES[unit]
+        nudge = earlier / len(self.series) ** 2 % 5
+        styles = islice(zip(cycle(COLOURS), cycle(MARKERS), cycle(DASHES)), earlier, None)
+        limits = (0, 100) if self._is_share() else (-inf, inf)
+        for k, (own, (colour, marker, dashes)) in enumerate(zip(self.series, styles, strict=False)):
             points = [digits | own | x for x in self.xs]
             values = self.factor * np.array([self.at(point)[:3] for point in points], dtype=float).T
             mean, low, high = np.where(np.isfinite(values), values, nan)
+            low, high = np.clip((low, high), *limits)
+            label = ", ".join(filter(None, (self.layout.label(own), self.label)))
             errors = (mean - low, high - mean) if self.has_intervals else None
             style: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 4.5, "capsize": 2}
-            style |= {"linewidth": 1.2, "elinewidth": 0.8, "label": self.layout.label(own)}
+            style |= {"linewidth": 1.2, "elinewidth": 0.8}
             if self.numbers:
                 places = [self.numbers.number(j) for x in self.xs for j in x.values()]
                 # The series are a few points apart, so that their intervals do not hide each other.
-                shift = min(2.5, 12 / len(self.series)) * (k - (len(self.series) - 1) / 2)
+                shift = min(2.5, 12 / len(self.series)) * (k + nudge - (len(self.series) - 1) / 2)
                 moved = offset_copy(panel.transData, panel.get_figure(root=True), shift, units="points")
                 style |= {"linestyle": dashes, "transform": moved}
                 drawn = panel.errorbar(places, mean, errors, **style)
                 panel.update_datalim(np.column_stack([places * 3, [*mean, *low, *high]]))
                 panel.update_datalim([(place, 1) for place in places], updatey=False)
             else:
-                places = [row + 0.8 * ((k + 0.5) / len(self.series) - 0.5) for row in range(len(points))]
+                shift = 0.8 * ((k + 0.5) / len(self.series) - 0.5) + 0.1 * nudge
+                places = [row + shift for row in range(len(points))]
                 drawn = panel.errorbar(mean, places, xerr=errors, linestyle="", **style)
-            if own:
-                self.handles[self.layout.label(own)] = drawn
+            drawn.set_label(label)
+            if label:
+                self.handles[label] = drawn
             for point, place, value in zip(points, places, mean, strict=True):
                 self._annotate(panel, self.mark(point), place, value, k, (colour, marker))
         title = _titled(self.layout.names.metric(self.metric), self.unit)
         if self.numbers:
             panel.set_ylabel(title, **PLAIN)
-            self._scale_x(panel, places)
+            self._scale_x(
+                panel, sorted({float(x) for line, *_ in _series_in(panel) if line for x in line.get_xdata()})
+            )
         else:
             self.name_rows(panel, title)
+
+    def legend(self, given: Axes | None) -> list[tuple[str, Any]]:
+        if given is None:
+            return super().legend(given)
+        labelled = ((str(x.get_label() or ""), x) for x in _series_in(given))
+        # Matplotlib makes up a label for a series that the caller has drawn without one.
+        return [x for x in labelled if x[0] and not x[0].startswith(("_container", "_nolegend_"))]
+
+    def _is_share(self) -> bool:
+        return self.unit == "%" and all(0 <= x.mean <= 1 for x in self.means.values() if isfinite(x.mean))
 
     def finish(self, panel: Axes) -> None:
         """Cut off the part of the scale that only intervals reach, and that is below 0 or above 100 %."""
@@ -147,7 +181,7 @@ class Means(Drawing):
         means = self.factor * np.array([x.mean for x in self.means.values() if isfinite(x.mean)])
         low, high = panel.get_ylim() if self.numbers else panel.get_xlim()
         least = 0 if (means >= 0).all() else low
-        most = 100 if self.unit == "%" and (means <= 100).all() else high
+        most = 100 if self._is_share() else high
         margin = 0.03 * (min(high, most) - max(low, least))
         (panel.set_ylim if self.numbers else panel.set_xlim)(
             max(low, least - margin), min(high, most + margin), auto=None
@@ -178,8 +212,16 @@ class Means(Drawing):
             panel.set_xscale("log")
             panel.set_xticks(places[:: ceil(len(places) / 7)])
             panel.minorticks_off()
+        elif len(places) <= MOST_TICKS:
+            # Each swept value has a tick, and a label unless that would touch the previous label.
+            labelled = [places[0]]
+            for place in places[1:]:
+                labelled += [place] * (place - labelled[-1] >= (places[-1] - places[0]) / MOST_TICKS)
+            panel.set_xticks(labelled)
+            panel.set_xticks(places, minor=True)
         else:
-            panel.locator_params(axis="x", nbins=5, integer=all(x.is_integer() for x in places))
+            is_whole = all(x.is_integer() for x in places)
+            panel.xaxis.set_major_locator(MaxNLocator(5, steps=[1, 2, 2.5, 5, 10], integer=is_whole))
         panel.xaxis.set_major_formatter(lambda x, _: names.value(path, float(f"{x:.6g}")))
         panel.set_xlabel(_titled(self.numbers.title, self.numbers.unit), **PLAIN)
 
@@ -201,6 +243,10 @@ class Stacks(Drawing):
             if f"{metric}.{name}" in occurring
         }
         self.height = max(0.9 + 0.3 * len(self.xs), 0.22 * len(self.parts))
+        # All totals have the decimals that give the largest total three digits.
+        points = (panel | x for panel in layout.panels for x in self.xs)
+        largest = max(filter(isfinite, (self._factor(x) * self.at(x).mean for x in points)), default=0)
+        self.decimals = max(0, 2 - floor(log10(largest))) if largest > 0 else 0
 
     def draw(self, panel: Axes, digits: Digits) -> None:
         points, ends = [digits | x for x in self.xs], np.zeros(len(self.xs))
@@ -212,7 +258,9 @@ class Stacks(Drawing):
             self.handles[title], ends = bars, ends + widths
         for row, (point, end) in enumerate(zip(points, ends, strict=True)):
             total = factors[row] * self.at(point).mean
-            text = "no value" if isnan(total) else f"{total:,.0f}" if total >= 100 else f"{total:.3g}"
+            text = "no value" if isnan(total) else f"{total:,.{self.decimals}f}"
+            if total > 0 and not round(total, self.decimals):
+                text = f"< {10**-self.decimals:.{self.decimals}f}"
             place: dict[str, Any] = {"textcoords": "offset points", "va": "center", "fontsize": "small"}
             panel.annotate(f"{text} {self.mark(point)}", (end, row), (3, 0), **place)
         panel.update_datalim([(0, 0), (1.2 * ends.max() or 1, 0)])  # room for the totals
@@ -225,9 +273,13 @@ class Stacks(Drawing):
         return 100 / (self.at(point, "expected").mean or nan) if self.is_share else self.factor
 
 
+def _series_in(panel: Axes) -> list[Any]:
+    return [x for x in panel.containers if isinstance(x, ErrorbarContainer)]
+
+
 def _unit(unit: str, largest: float) -> tuple[str, float]:
     """Return the unit in which to show values up to `largest`, and the factor that converts them."""
-    prefixes: Mapping[str, float] = {"MB": 1e-6, "kB": 1e-3} if unit == "B" else {}
+    prefixes = BYTES if unit == "B" else {}
     fitting = ((name, factor) for name, factor in prefixes.items() if largest * factor >= 10)
     return next(fitting, (unit, 100 if unit == "%" else 1))
 

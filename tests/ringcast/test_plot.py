@@ -83,13 +83,47 @@ def test_lines_have_the_means_and_intervals_in_ascending_order_and_labels_stay_t
     (panel,) = figure.axes
     (line, _, (bars,)), (other, *_) = panel.containers
     assert line.get_xydata().tolist() == [[0, 100], [0.2, pytest.approx(60)]]
-    # Student's t for one degree of freedom is 12.706, and the standard error is 10 points.
-    assert bars.get_segments()[1][:, 1] == pytest.approx([60 - 127.06, 60 + 127.06], abs=0.01)
+    assert panel.get_xticks().tolist() == [0, 0.2]
+    assert bars.get_segments()[1][:, 1] == pytest.approx(
+        [0, 100]
+    )  # 60 ± 127 would leave the range of a ratio
     assert line.get_marker() != other.get_marker()
     assert panel.get_ylabel() == "Delivery ratio (%)"
     assert [text.get_text() for text in figure.legends[0].get_texts()] == LABELS
     figure.savefig(pdf := io.BytesIO(), format="pdf")
     assert b"Type3" not in pdf.getvalue()
+
+
+def test_an_interval_is_students(stored):
+    (panel,) = stored({"delivery_ratio": [0.59, 0.61, *[1] * 6]}).plot("delivery_ratio").axes
+    # Student's t for one degree of freedom is 12.706, and the standard error is 1 point.
+    assert panel.containers[0][2][0].get_segments()[1][:, 1] == pytest.approx([47.294, 72.706], abs=0.001)
+
+
+def test_versions_in_one_panel_share_its_unit_and_legend_and_differ_in_style(stored):
+    _, panel = plt.subplots()
+    for label, size in (("_v1", 20_000), ("v2", 500)):
+        results = stored({"bytes": [size] * 8}, metrics=["bytes"])
+        results.plot("bytes", at={"protocol": "_hidden"}, ax=panel, label=label)
+    first, second = (series[0] for series in panel.containers)
+    assert (first.get_ydata().tolist(), second.get_ydata().tolist()) == ([20, 20], [0.5, 0.5])
+    assert panel.get_ylabel().endswith("(kB)")
+    assert panel.get_ylim()[0] < 0.5 < 20 < panel.get_ylim()[1]
+    assert first.get_color() != second.get_color()
+    assert first.get_marker() != second.get_marker()
+    assert [text.get_text() for text in panel.get_legend().get_texts()] == ["_v1", "v2"]
+
+
+def test_the_totals_of_stacks_have_one_precision(stored):
+    figure = stored({"missed": [5, 3, 0, 0, 1, 1, 1, 1], "expected": [10] * 4 + [180, 180, 9000, 9000]}).plot(
+        "missed_by"
+    )
+    assert sorted(x.get_text().rstrip(" *") for panel in figure.axes for x in panel.texts) == [
+        "0.0",
+        "0.6",
+        "40.0",
+        "< 0.1",
+    ]
 
 
 def test_means_that_would_mislead_are_marked(results):
@@ -150,6 +184,7 @@ def test_wrong_arguments_say_what_is_allowed(results):
         ("delay_s", {"x": "los"}, "not an axis.*loss"),
         ("delay_s", {"x": "loss", "series": "radio.loss"}, "given twice"),
         ("delay_s", {"at": {"loss": 0.3}}, "not a value.*0.2"),
+        ("missed_by", {"label": "v1"}, "no series"),
         ("missed_by", {"ax": plt.gca()}, "2 Axes"),
     ):
         with pytest.raises(ringcast.ScenarioError, match=message):
