@@ -10,7 +10,7 @@ from itertools import repeat
 from math import isnan, nan, prod
 from typing import Any
 
-from engine.documents.wording import plural
+from engine.documents.wording import enumerated, plural
 from engine.run.measure.columns import metric_standings
 from engine.run.measure.reach import Bar, Reach, Standing, recovery_standings, standing_for, standings
 from engine.sweeps.grid import Sweep
@@ -107,13 +107,12 @@ class Reaches:
         has_costs = any(bars and not _counts_misses(bars) for bars in all_bars)
         worst_first = sorted(starred, key=lambda point: (starred[point][1]["reach"] or 0, point))
         names = Names(sweep)
-        named = "; ".join(
-            f"{_named(names, sweep.digits(point), starred[point][0])} {shortfall(starred[point][1])}"
-            for point in worst_first[:MOST_NAMED]
-        )
-        rest = len(starred) - MOST_NAMED
-        more = f"; {plural(rest, 'further point')} also {'falls' if rest == 1 else 'fall'} short" * (rest > 0)
-        whose = "its" if len(starred) == 1 else "their"
+        worst, *others = (_named(names, sweep.digits(x), starred[x][0]) for x in worst_first[:MOST_NAMED])
+        named = f"{worst} {shortfall(starred[worst_first[0]][1])}"
+        if (rest := len(starred) - MOST_NAMED) > 0:
+            others.append(plural(rest, "further point"))
+        more = f". The reach is also low for {enumerated(others)}" if others else ""
+        whose = "their" if others else "its"
         what = "costs and times" if has_costs else "delivery results"
         if all(standing["reachability"] == "nodes" for _, standing in starred.values()):
             what = "results of recovery"
@@ -135,8 +134,8 @@ def shortfall(standing: Standing) -> str:
     if standing["reachability"] == "nodes" and not standing["best_reach"]:
         return "connects no nodes at the end"
     if standing["reachability"] == "nodes":
-        return f"connects {own} of the pairs of nodes at the end, against {best}"
-    return f"reaches {own} of {whom} subscribers, against {best}"
+        return f"connects {own} of the pairs of nodes at the end, against a rival's {best}"
+    return f"reaches {own} of {whom} subscribers, against a rival's {best}"
 
 
 def with_metric_standings(point: Mapping[str, Any], metrics: Iterable[str]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Names the radio and the faults of a sweep, because the best choice may be another under other conditions."""
+"""Names the radio, faults and idle time of a sweep, because the best choice may be another under other conditions."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -8,10 +8,13 @@ from engine.commands.registry import COMMANDS
 from engine.core.errors import ScenarioError
 from engine.documents.wording import enumerated
 from engine.radios.registry import load_radio
+from engine.run.measure.traffic_gap import MOST_IDLE_SHARE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.field_titles import title_of
 from engine.sweeps.checks import checked_indices
+from engine.sweeps.goal import SweepGoal
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import declaration
 from engine.sweeps.names import in_sentence
 
 _FAULTS = {command.name(): command.wording.many for command in COMMANDS if command.effect == "fault"}
@@ -42,6 +45,25 @@ def coverage(sweep: Sweep, engine: str) -> list[str]:
     loss = f" with {'up to ' * (len(losses) > 1)}{100 * max(losses):.10g} % loss" * (max(losses) > 0)
     which = f"and only these faults: {', '.join(faults)}" if faults else "without faults"
     return [f"The answer covers {enumerated(radios)}{loss}, {which}."]
+
+
+def idle_start(sweep: Sweep, goal: SweepGoal, engine: str) -> list[str]:
+    """Return a sentence if the goal has a cost over time, and much of the measured time passes before the traffic."""
+    metrics = map(declaration, goal.metrics.values())
+    if not any(x.covers == "time" and x.group == "Cost" for x in metrics):
+        return []
+    for point in (0, sweep.points - 1):
+        with suppress(ScenarioError):  # the runs of such a point have failed
+            document = document_of_row(engine, sweep.as_written(point * sweep.repetitions), None)
+            # The warm-up follows only an automatic start.
+            start_s = (document.get("workload") or {}).get("start_s") or 0
+            warmup_s = document.get("warmup_s") or 0
+            if start_s - warmup_s > MOST_IDLE_SHARE * max(0, (document.get("duration_s") or 0) - warmup_s):
+                return [
+                    f"The costs include {start_s - warmup_s:,.10g} s before the traffic starts, which can change the "
+                    f"winner. To leave that time out, set the warm-up (warmup_s) to {start_s:,.10g} s."
+                ]
+    return []
 
 
 def _faults(document: Mapping[str, Any]) -> Iterator[str]:

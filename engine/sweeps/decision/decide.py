@@ -8,7 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.sweeps.decision import wording
 from engine.sweeps.decision.answer import Decision, DecisionAxis, DecisionCell, DecisionResult
-from engine.sweeps.decision.coverage import coverage
+from engine.sweeps.decision.coverage import coverage, idle_start
 from engine.sweeps.decision.edges import Edges
 from engine.sweeps.decision.evidence import Evidence
 from engine.sweeps.decision.headline import headline
@@ -45,6 +45,7 @@ def decide(sweep: Sweep, goal: SweepGoal, read: Read) -> Decision:
         notes=[
             *([provisional] if provisional else []),
             *([f"A winner must have: {bounds}."] if bounds else []),
+            *idle_start(sweep, goal, evidence.engine),
             *coverage(sweep, evidence.engine),
         ],
         provisional=provisional,

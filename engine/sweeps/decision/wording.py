@@ -39,12 +39,16 @@ def reason(ruling: Ruling, goal: SweepGoal, seeds: int) -> str:
     if ruling.verdict == "open" and seeds == 1:
         return "one seed is too few to tell"
     if ruling.verdict == "open" and len(names) > 1:
-        return _why_open(ruling.contenders, bounds)
+        return _why_open(ruling.contenders, goal, bounds)
     if ruling.runner_up is not None:
         return f"{names[0]} wins, {_lead(ruling, goal)} {ruling.runner_up.name}"
     is_by_bounds = goal.bounds and all(x.misses_bound for x in ranked if x.name != names[0])
     if ruling.verdict == "open":
-        doubt = f"may meet {bounds}" if is_by_bounds else f"can win, but it may miss {bounds}"
+        doubt = (
+            f"may meet {bounds}"
+            if is_by_bounds
+            else f"can win, but it {_risk(ruling.contenders[0], goal)} {bounds}"
+        )
         return f"only {names[0]} {doubt}"
     return f"only {names[0]} meets {bounds}" if is_by_bounds else f"only {names[0]} can win"
 
@@ -70,15 +74,25 @@ def _lead(ruling: Ruling, goal: SweepGoal) -> str:
     return f"{100 * share:.0f} % {'below' if goal.minimise else 'above'}"
 
 
-def _why_open(contenders: Sequence[Candidate], bounds: str) -> str:
+def _why_open(contenders: Sequence[Candidate], goal: SweepGoal, bounds: str) -> str:
     best, *others = contenders
     if best.may_be_barred and best.standing:
         return f"{best.name} is ahead, but {shortfall(best.standing)}"
     if best.state == "unclear":
-        return f"{best.name} is ahead, but may miss {bounds}"
+        return f"{best.name} is ahead, but {_risk(best, goal)} {bounds}"
     if all(x.cost == best.cost for x in others):
         return f"{few([x.name for x in (best, *others)])} are level, but not yet clearly"
     return f"{best.name} is ahead, but {few([x.name for x in others])} may be as good"
+
+
+def _risk(candidate: Candidate, goal: SweepGoal) -> str:
+    """Word the doubt about a candidate's bounds, by the side of each bound on which its estimate lies."""
+    for bound, found in zip(goal.bounds, candidate.bounds, strict=True):
+        if found.state == "unclear" and found.value is not None:
+            is_kept = bound.admits(found.value) if bound.share is None else found.value >= bound.share
+            if not is_kept:
+                return "probably misses"
+    return "may miss"
 
 
 def obstacle(candidate: Candidate, layout: Layout, goal: SweepGoal) -> str | None:
@@ -171,5 +185,5 @@ def few(names: Sequence[str]) -> str:
 
 def sentence(text: str, layout: Layout) -> str:
     """Return the text with a capital first letter, unless it begins with the name of a protocol."""
-    is_name = text.startswith(tuple(spec.title for spec in layout.names.specs.values()))
+    is_name = text.startswith(tuple(layout.names.titles.values()))
     return text if is_name else text[:1].upper() + text[1:]

@@ -11,6 +11,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from engine import ENGINE_VERSION
 from engine.run.measure.metrics import METRICS
 from engine.sweeps import load_sweep, sweep_id
 from engine.sweeps.decision.answer import Decision
@@ -63,6 +64,26 @@ def outcome(decision: Decision, cell: int = 0) -> tuple[str, list[str]]:
     return found.verdict, [decision.choices[k].name for k in found.contenders]
 
 
+@pytest.mark.parametrize(
+    ("metric", "times", "is_noted"),
+    [
+        ("bytes", {"start_s": 40}, True),
+        ("bytes", {"start_s": 40, "warmup_s": 40}, False),
+        ("bytes", {"start_s": 5}, False),
+        ("bytes", {}, False),
+        ("transmissions_per_delivery", {"start_s": 40}, False),
+    ],
+)
+def test_a_verdict_on_costs_notes_a_long_time_before_the_traffic(metric, times, is_noted):
+    load = {"publishers": 1, "subscribers": 1, "rate_per_s": 1}
+    paths = {"start_s": "workload.start_s", "warmup_s": "warmup_s"}
+    fields = {"workload": load, "duration_s": 100} | {paths[name]: x for name, x in times.items()}
+    axes = [THREE, *({"path": path, "values": [x]} for path, x in fields.items())]
+    decision = answer(lambda *_: {metric: 1, "engine": ENGINE_VERSION}, axes, minimise=metric)
+    assert any("include 40 s before the traffic" in note for note in decision.notes) == is_noted
+    assert sum("before the traffic" in note for note in decision.notes) == is_noted
+
+
 def test_the_interval_of_a_mean_is_that_of_students_sleep_data():
     """The expected limits are those of R's `t.test(extra ~ group, data = sleep, paired = TRUE)`."""
     found = mean_of([1.2, 2.4, 1.3, 1.3, 0, 1, 1.8, 0.8, 4.6, 1.4])
@@ -105,6 +126,7 @@ def test_paired_differences_decide_although_the_seeds_differ_far_more(means, noi
     [
         ((0.93, 0.97, 0.99), ("winner", ["Shen"]), "Shen wins, 33 % below Flooding"),
         ((0.951, 0.97, 0.99), ("open", ["PSVR", "Shen"]), "PSVR is ahead, but may miss the bound"),
+        ((0.949, 0.97, 0.99), ("open", ["PSVR", "Shen"]), "PSVR is ahead, but probably misses the bound"),
         ((0.93, 0.93, 0.99), ("winner", ["Flooding"]), "Only Flooding meets the bound"),
         ((0.93, 0.93, 0.949), ("open", ["Flooding"]), "Only Flooding may meet the bound"),
         ((0.9, 0.93, 0.5), ("nobody", []), "Nobody meets the bound, but Shen comes closest"),
@@ -122,7 +144,7 @@ def test_a_bound_counts_only_if_its_whole_interval_is_on_one_side(ratios, expect
     ("flaw", "why"),
     [
         (lambda k: {"delivery_ratio": 0}, "it delivers nothing"),
-        (lambda k: {"delivery_ratio": 0.5}, "it reaches 50 % of all subscribers, against 100 %"),
+        (lambda k: {"delivery_ratio": 0.5}, "it reaches 50 % of all subscribers, against a rival's 100 %"),
         (lambda k: {"error": "timeout", "healed_s": None} if k == 3 else {}, "1 of 10 runs failed"),
         (lambda k: {"healed_s": None} if k < 2 else {}, "2 of 10 runs did not heal"),
         (
@@ -163,7 +185,9 @@ def test_a_bound_that_demands_deliveries_replaces_the_rule_on_reach(bound, winne
     (cell,) = decision.cells
     assert outcome(decision) == ("winner", [winner])
     assert [x.choice for x in cell.results if x.is_starred] == [0] * (winner == "Shen")
-    assert winner == "Shen" or cell.notes == ["PSVR reaches 86 % of all subscribers, against 100 %."]
+    assert winner == "Shen" or cell.notes == [
+        "PSVR reaches 86 % of all subscribers, against a rival's 100 %."
+    ]
 
 
 @pytest.mark.parametrize(

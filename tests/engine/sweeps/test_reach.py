@@ -107,18 +107,23 @@ def test_an_unknown_reach_is_a_caveat_and_no_star():
 
 def test_the_warning_names_the_value_on_the_ranked_axis():
     assert swept([PROTOCOLS], [100, 50]).warning() == (
-        "Shen reaches 50 % of all subscribers, against 100 %; its costs and times look better than they are."
+        "Shen reaches 50 % of all subscribers, against a rival's 100 %; its costs and times look better than they are."
     )
     assert swept([LOSS], [100, 95, 50], compare="radio.loss").warning().startswith("loss 20 % reaches")
-    assert "reaches 89.8 % of all subscribers, against 99.9 %" in swept([PROTOCOLS], [99.95, 89.85]).warning()
+    assert (
+        "reaches 89.8 % of all subscribers, against a rival's 99.9 %"
+        in swept([PROTOCOLS], [99.95, 89.85]).warning()
+    )
     two_axes = swept([PROTOCOLS, LOSS], [100, 50, 20, 95, 80, 21], compare="protocol.name")
-    assert two_axes.warning().startswith("PSVR (loss 10 %) reaches 50 % of all subscribers, against 80 %;")
+    assert two_axes.warning().startswith(
+        "PSVR (loss 10 %) reaches 50 % of all subscribers, against a rival's 80 %;"
+    )
 
 
 def test_the_warning_counts_the_values_that_it_does_not_name():
     warning = swept([PROTOCOLS, LOSS], [100, 50, 20, 100, 40, 30], compare="radio.loss").warning()
-    assert warning.count("reaches") == 3
-    assert "1 further point also falls short" in warning
+    assert warning.startswith("loss 20 % (PSVR) reaches 20 % of all subscribers, against a rival's 100 %. ")
+    assert "also low for loss 20 % (Shen), loss 10 % (Shen) and 1 further point; their" in warning
 
 
 def test_trends_equal_rivals_and_plain_delivery_ratios_get_no_warning():
@@ -165,7 +170,7 @@ def test_a_network_without_links_cannot_heal_fastest():
         return reaches.warning()
 
     assert warning("healed_s") == (
-        "loss 100 % connects 0 % of the pairs of nodes at the end, against 100 %; "
+        "loss 100 % connects 0 % of the pairs of nodes at the end, against a rival's 100 %; "
         "its results of recovery look better than they are."
     )
     assert warning("all_transmissions") is None

@@ -65,7 +65,9 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
             call()
         said.append([str(w.message) for w in caught if w.filename == __file__])
     failed, warned, cheap = said[0]
-    assert cheap.startswith("cut reaches 33 % of all subscribers, against 100 %; its costs and times look")
+    assert cheap.startswith(
+        "cut reaches 33 % of all subscribers, against a rival's 100 %; its costs and times look"
+    )
     assert said[1] == [failed]
     assert failed.startswith("2 of 6 runs failed")
     assert failed.endswith(f"Run 4: {error}")
