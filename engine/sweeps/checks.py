@@ -111,7 +111,7 @@ def check(sweep: Sweep) -> None:
                 else:
                     break
             else:
-                raise _locate(errors[0], axis_index, value_index, axis)
+                raise _locate(errors[0], axis_index, value_index, sweep.axes)
     _check_rates(sweep)
 
 
@@ -254,14 +254,16 @@ def checked_indices(size: int, most: int = MAX_CHECKED) -> Iterator[int]:
         yield from sorted({k * (size - 1) // (most - 1) for k in range(most)})
 
 
-def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
+def _locate(error: ScenarioError, checked_axis: int, index: int, axes: tuple[Axis, ...]) -> ScenarioError:
     """Translate the error of a scenario into an error that names the responsible place in the sweep document.
 
-    `error` occurred with value number `j` of `axis`, which is axis number `k`. If it concerns a field that the axis sets,
-    the result names the axis's path or value. Otherwise the result names the field in the base scenario.
+    `error` occurred with the value `index` of the `checked_axis`, and the first values of the other axes. If it concerns a
+    field that an axis sets, the result names that axis's path or value. Otherwise it names the field in the base scenario.
     """
-    for i, c in enumerate(axis.columns):
+    columns = [(k, i, c) for k, axis in enumerate(axes) for i, c in enumerate(axis.columns)]
+    for k, i, c in sorted(columns, key=lambda x: x[0] != checked_axis):
         if _overlaps(error.path, c.path):
+            axis, j = axes[k], index if k == checked_axis else 0
             location = f"axes[{k}].zip[{i}]" if len(axis.columns) > 1 else f"axes[{k}]"
             is_wrong_path = error.problem in ("unknown field", "missing") or "no such" in error.problem
             if is_wrong_path:

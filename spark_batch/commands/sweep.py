@@ -13,6 +13,7 @@ from engine.sweeps import Folder, Sweep, checks, load_sweep, sweep_id
 from engine.sweeps.automatic import automatic_text
 from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.forecast import foreseen_values
+from engine.sweeps.grid import PROTOCOL_PATHS
 from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.problems import Problems, sweep_warnings
@@ -59,7 +60,11 @@ def run(args: Namespace) -> int:
     """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
     text, note = decoded(_read(args.file, args.examples), "sweep")
     sweep = load_sweep(text, "sweep")
-    remedy = '{{"name": "{}"}} as a value of the axis protocol, or as the protocol of base'
+    # An axis of protocols overrides the protocol of the base.
+    path = next((c.path for c in sweep.columns if c.path in PROTOCOL_PATHS), None)
+    remedy = (
+        f'"{{}}" among the values of the axis {path}' if path else '{{"name": "{}"}} as the protocol of base'
+    )
     check_used(args.plugin, sweep.needed_names, remedy)
     if note:
         sys.stderr.write(f"warning: {note}\n")

@@ -62,6 +62,21 @@ def test_a_sweep_records_each_plugin_that_it_names_and_refuses_any_other(fields,
         sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin], dry_run=False, out=None))
 
 
+@pytest.mark.parametrize(
+    ("axes", "remedy"),
+    [
+        ([], "protocol of base"),
+        ([{"path": "protocol", "values": [{"name": "shen"}]}], "values of the axis protocol;"),
+    ],
+)
+def test_a_sweep_advises_the_place_that_decides_its_protocol(axes, remedy, tmp_path):
+    document = {"version": 1, "base": GRID | {"protocol": {"name": "flooding"}}, "axes": axes}
+    (file := tmp_path / "sweep.json").write_text(json.dumps(document))
+    ringcast.register(plugin := written(tmp_path))
+    with pytest.raises(ringcast.ScenarioError, match=remedy):
+        sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin]))
+
+
 def test_a_plugin_is_used_if_the_chosen_plugin_imports_it(tmp_path):
     lower, upper = tmp_path / "lower.py", tmp_path / "upper.py"
     lower.write_text("import ringcast\nclass Lower(ringcast.Protocol):\n    def publish(self, p): pass\n")
