@@ -36,6 +36,7 @@ class SweepJob:
         self.kept_runs = 0  # copied from a smaller sweep; a restarted server does not know them
         self.started_at = 0.0  # when the job was sent to the batch process, on the monotonic clock
         self.has_folder = True
+        self.is_snapshot = False
         self.cancelling = False
         self.counting: asyncio.Task[None] | None = None  # counts the runs in the folder after a stop
         self.stop_reason: str | None = None  # set if the server itself cancels it

@@ -236,6 +236,7 @@ class Jobs:
             reason=reason or (self.scheduler.waiting_reason(job) if queued else None),
             summary_version=entry.summary_version,
             yours=job.owner(caller) is not None,
+            is_snapshot=job.is_snapshot,
             has_own_goal=job.goal_of(caller) is not None,
             engine=job.engine,
             outdated=job.outdated,

@@ -52,6 +52,10 @@ class Job(BaseModel):
     kept_runs: int = Field(default=0, description="runs copied from a smaller sweep, which `done` includes")
     summary_version: int = Field(0, description="increases whenever GET …/summary has changed")
     yours: bool = Field(description="whether this browser owns it, and may cancel, resume and delete it")
+    is_snapshot: bool = Field(
+        False,
+        description="whether it is a temporary copy of a user's folder, to which no runs should be added",
+    )
     has_own_goal: bool = Field(
         False, description="whether this browser's goal differs from the goal that readers of the address get"
     )

@@ -123,4 +123,6 @@ def _job(root: Path, id: str) -> SweepJob:
     if entry.state == "cancelled":
         entry.reason = "the sweep in this folder is unfinished; if it is still running, reload the page"
     engine, warning = folders.engine_of(root, id), folders.format_warning_of(root, id)
-    return SweepJob(entry, engine, warning, folders.stored_goal(root, id))
+    job = SweepJob(entry, engine, warning, folders.stored_goal(root, id))
+    job.is_snapshot = True
+    return job

@@ -1376,6 +1376,8 @@ export interface Job {
   summary_version: number;
   /** whether this browser owns it, and may cancel, resume and delete it */
   yours: boolean;
+  /** whether it is a temporary copy of a user's folder, to which no runs should be added */
+  is_snapshot: boolean;
   /** whether this browser's goal differs from the goal that readers of the address get */
   has_own_goal: boolean;
   /** the engine version of its results */

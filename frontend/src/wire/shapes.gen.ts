@@ -220,7 +220,7 @@ export const SHAPES = {
 
   Intervals: {"number": "number", "t": "number", "node": "number", "owners": {"list": "number"}, "copies": {"list": "RingCopy"}, "ends": {"list": "CopyEnd"}, "gaps": {"list": "Gap"}, "left_out": "number"},
 
-  Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "kept_runs": "number", "summary_version": "number", "yours": "boolean", "has_own_goal": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
+  Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "kept_runs": "number", "summary_version": "number", "yours": "boolean", "is_snapshot": "boolean", "has_own_goal": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
 
   Jump: {"node": "number", "position": "number", "why": {"is": ["shorter", "beyond", "barred", "off-path", "failed", "farther"]}},
 

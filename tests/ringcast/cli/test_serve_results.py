@@ -37,6 +37,7 @@ def test_a_folder_is_shown_unchanged_and_a_reload_shows_what_it_holds_then(tmp_p
             api = page.replace("/sweep/", "/api/sweeps/")
             assert client.get(f"{api}/decision").json()["is_final"]
             assert client.get(f"{api}/runs/0").json().get("no_replay") is None
+            assert client.get(api).json()["is_snapshot"]
             assert client.delete(api).status_code == 403
             assert (str(client.get(page).url), contents(folder)) == (page, before)
 

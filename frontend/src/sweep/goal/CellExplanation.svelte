@@ -84,7 +84,7 @@
     {const extension = $derived(extended(axes, edge, (path) => result.fields.find((f) => f.path === path)))}
     <div class="edge">
       <p>{edge.note}</p>
-      {#if extension && result.job && result.ended && !result.job.outdated && !result.draft.isRevised}
+      {#if extension && result.job && result.ended && !result.job.outdated && !result.job.is_snapshot && !result.draft.isRevised}
         {const runs = $derived(
           pointsOf(extension.axes) * (result.document?.repetitions ?? 0) - result.job.done,
         )}

@@ -102,7 +102,7 @@
       </Popover>
     {/if}
     <div class="links">
-      {#if !active}
+      {#if !active && !job.is_snapshot}
         <button
           class={needsSeeds ? 'solid' : 'link'}
           disabled={!result.rerun.canStart}
