@@ -44,6 +44,13 @@ it.each<[Axis, string[]]>([
   expect(enteredValues(axis, fields)).toEqual(texts)
 })
 
+it('a sentence spells out the name of a class’s parameter', () => {
+  const path = 'protocol.params.hop_limit'
+  const fields = [{ path, title: 'hop_limit', unit: '' }] as SweepField[]
+  const phrases = phrasesOf(sweep([{ path, values: [1, 7] }]), { ...NAMES, fields })
+  expect(phrases.find(({ key }) => key === path)?.text).toBe('hop limit from 1 to 7')
+})
+
 describe('the sentence of a sweep', () => {
   it.each<[string, SweepDocument]>([
     ['Measure [delay] for [PSVR] in [Fig. 5]', sweep([])],

@@ -101,7 +101,9 @@ const inSentence = (title: string): string => title.replace(/^[A-Z](?=[a-z])/, (
 function nounOf(path: string, { fields }: Names): string {
   if (path === 'topology') return 'network'
   if (path === 'protocol.name') return 'protocol'
-  const { title } = titleOfPath(path, fields)
+  // The form lists the parameters of a class by their names in the code, which a sentence spells out.
+  const titled = fields.filter(({ title }) => !path.endsWith(`.params.${title}`))
+  const { title } = titleOfPath(path, titled)
   if (title.includes(':')) return `“${title}”`
   const isCondition = fields.some((field) => field.path === path && field.isCondition)
   return path.startsWith('events.') && !isCondition ? `an event’s ${inSentence(title)}` : inSentence(title)
