@@ -36,7 +36,7 @@ const sums = ({ rows }: Swept, column: string): number[] =>
 const OF_REACH = ['delivery_of_published', 'received', 'subscribed']
 /** What the notes must say if an impostor that is not starred wins or ties. */
 const CAVEATS: Record<string, RegExp> = {
-  'skips-farthest': /reaches 93 % of .*subscribers, against 100 %/,
+  'skips-farthest': /reaches 93 % of .*subscribers, against a rival's 100 %/,
   'short-run': /has 336 deliveries to make, against 560/,
 }
 

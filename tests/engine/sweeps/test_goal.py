@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, load_sweep, sweep_id
+from engine.sweeps import Folder, extension, load_sweep, sweep_id
 from engine.sweeps.reuse import Reuse
 from engine.sweeps.stored_goal import keep_goal, read_goal, with_recorded_metrics
 from tests.engine.support import document_of
@@ -110,3 +110,13 @@ def test_a_users_own_sweep_json_gets_the_seeds_of_a_goal_unless_an_earlier_relea
     (tmp_path / "versions.json").write_text('{"format": 9, "engine": "3.0.0"}')
     (tmp_path / "plan.json").write_text("{}")
     assert Folder(tmp_path).sweep().repetitions == 1
+
+
+def test_the_rows_of_a_users_own_document_are_read_with_the_seeds_of_its_goal(tmp_path):
+    sweep, rows = sweep_with(BYTES, repetitions=30), f"earlier-rows/1/{'0' * 32}.parquet"
+    written = {key: x for key, x in sweep.with_goal.items() if key != "repetitions"}
+    (folder := Folder(tmp_path)).claim(sweep)
+    folder.write("earlier-rows/1/sweep.json", json.dumps(written).encode())
+    folder.write(rows, b"")
+    ((_, _, reuse),) = extension.read_earlier(folder, sweep, [rows])
+    assert extension.versions(folder)[1].repetitions == reuse.earlier.repetitions == 30

@@ -119,7 +119,9 @@ def test_nobody_wins_a_healing_time_if_no_rival_has_a_link():
     assert all(standing_in(figures, "healed_s")["is_starred"] for figures in compared_metrics(runs))
     points, _, warning = swept(runs, "protocol.name", ["single-tree", "flooding"])
     assert all(point["healed_s"]["is_starred"] for point in points)
-    assert warning.startswith("Single tree (T_S) connects no nodes at the end; Flooding connects")
+    assert warning.startswith(
+        "Single tree (T_S) connects no nodes at the end. The reach is also low for Flooding;"
+    )
 
 
 def test_nodes_that_are_still_choosing_their_links_get_no_star():
