@@ -23,7 +23,7 @@ from engine.sweeps.problems import COLUMNS, Problems, flaws, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.stored_goal import read_goal
 from ringcast._sweep_versions import read_version, version_file
-from spark_batch.driver.earlier_rows import renumbered
+from spark_batch.driver.earlier_rows import one_row_each, renumbered
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -146,9 +146,9 @@ def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
     table, in_chunks = _joined(folder, tables | earlier), sum(map(len, tables.values()))
     if not earlier:
         return table
-    # Keep all rows of the chunks, and an earlier row only if it is the first with its run number.
-    _, firsts = np.unique(table["run"].to_numpy(), return_index=True)
-    return table.take(np.union1d(np.arange(in_chunks), firsts))
+    # Keep all rows of the chunks, and one earlier row for each other run.
+    runs, rest = table["run"].to_numpy()[:in_chunks], one_row_each(table.slice(in_chunks))
+    return pa.concat_tables([table.slice(0, in_chunks), rest.filter(~np.isin(rest["run"].to_numpy(), runs))])
 
 
 def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:

@@ -5,13 +5,12 @@
 
 from collections.abc import Callable, Iterator, Sequence
 
-import numpy as np
 import pyarrow as pa
 
 from backend.jobs import parquet
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.columns import NUMBERING
-from engine.sweeps.reuse import NEEDED
+from engine.sweeps.reuse import NEEDED, best_rows
 from engine.sweeps.rows import row_columns
 
 type Read = Callable[[parquet.Source, Sequence[str]], pa.Table]
@@ -20,7 +19,7 @@ type Read = Callable[[parquet.Source, Sequence[str]], pa.Table]
 
 def merged_rows(folder: Folder, sweep: Sweep, columns: Sequence[str], read: Read) -> pa.Table:
     """Return these columns of all finished runs, in the order of the runs. Raises DamagedFile, ScenarioError."""
-    names = list(dict.fromkeys([*NUMBERING, *columns]))
+    names = list(dict.fromkeys([*NUMBERING, "error", *columns]))
     # A job deletes the earlier rows once its chunks have them all, so the chunks are listed afterwards.
     try:
         earlier = list(_earlier_rows(folder, sweep, names, read))
@@ -32,8 +31,9 @@ def merged_rows(folder: Folder, sweep: Sweep, columns: Sequence[str], read: Read
         return pa.table({name: pa.nulls(0) for name in columns})
     table = pa.concat_tables(tables, promote_options="permissive")
     # A run may be in a chunk, among the earlier rows, or in both places.
-    _, firsts = np.unique(table["run"].to_numpy(), return_index=True)
-    return table.select(list(columns)).take(firsts)
+    in_chunks = len(table) - sum(map(len, earlier))
+    best = best_rows(table["run"].to_numpy(), table["error"].is_valid().to_numpy(), in_chunks)
+    return table.select(list(columns)).take(best)
 
 
 def _earlier_rows(folder: Folder, sweep: Sweep, names: Sequence[str], read: Read) -> Iterator[pa.Table]:

@@ -86,7 +86,7 @@ def digest_of(
     classes: for a copy of a protocol's class, the copies of the original's classes, in the original's order.
     base_digest: for such a copy, the hash that its built-in base had when the original was pickled.
     """
-    parts = [text or _declaration(spec), *map(repr, modules)]
+    parts = [text or declaration_text(spec), *map(repr, modules)]
     if spec.objects is not None and not text:
         classes = [cls for cls in classes or spec.objects.classes if not is_built_in_class(cls)]
         # All that a built-in base contributes is in one part, which a stored subclass brings along.
@@ -156,7 +156,7 @@ def _plain(value: object, enclosing: tuple[int, ...] = ()) -> str:
     return repr(value) if isinstance(value, int | float | str) else ""
 
 
-def _declaration(spec: ProtocolSpec) -> str:
+def declaration_text(spec: ProtocolSpec) -> str:
     """Describe the protocol's parameters, messages and layers as text for the hash."""
     # A class's higher limit of channels changes no result, so the class keeps the hash that it had with the usual limit.
     params = (CHANNELS if spec.objects and p.role is CHANNELS.role else p for p in spec.all_params())

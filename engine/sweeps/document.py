@@ -16,6 +16,7 @@ from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_SEED
 from engine.documents.validation import explain
 from engine.documents.wording import one_of
+from engine.plugins.inputs import inputs_of
 from engine.registry import plugins_among, protocol
 from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
@@ -67,7 +68,12 @@ class SweepDocument(Part):
     plugins: dict[Name, Name] = Field(
         default={}, max_length=1000, description="the hash of each plug-in's source; Ringcast fills this in"
     )
-    shared_with: dict[Path, Annotated[tuple[JsonValue, ...], Field(max_length=2 * MOST_SHARED)]] = Field(
+    plugin_inputs: dict[Name, Name] = Field(
+        default={},
+        max_length=1000,
+        description="the hash of the other modules and the data that a plug-in uses; Ringcast fills this in",
+    )
+    shared_with: dict[Path, Annotated[tuple[JsonValue, ...], Field(max_length=MOST_SHARED)]] = Field(
         default={},
         max_length=400,
         description="former values of axes, which still decide the automatic times and area; Ringcast fills this in",
@@ -172,8 +178,10 @@ def _with_plugins(sweep: Sweep) -> Sweep:
         except ScenarioError as error:
             problem = f"{error.problem}, whose start the runs would share"
             raise ScenarioError("base.compare", name, error.allowed, problem) from None
-    plain = {key: value for key, value in sweep.plain.items() if key != "plugins"}
+    plain = {key: value for key, value in sweep.plain.items() if key not in ("plugins", "plugin_inputs")}
     if plugins := plugins_among(protocol(name).name for name in sweep.needed_names):
+        if inputs := {name: x for name in plugins if (x := inputs_of(protocol(name)))}:
+            plain["plugin_inputs"] = inputs
         plain = json.loads(
             dump({**plain, "plugins": plugins, "metrics": plain.get("metrics") or sweep.metrics})
         )
@@ -187,12 +195,27 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
     sweep.sharing(0)
     checks.check(sweep)
+    check_shared(sweep)
     check_axes_are_used(sweep)
     for spec in sweep.protocols:
         if sweep.method == "compiled" and not spec.nodes.can_compile:
             problem = f"{spec.title} is written in ordinary Python, which only the interpreted engine runs"
             raise ScenarioError("method", sweep.method, "auto or interpreted", problem)
     metrics.check(document.metrics, sweep.protocols, routes=sweep.method == "routes")
+
+
+def check_shared(sweep: Sweep) -> None:
+    """Check the values in `shared_with` like those on the axes. Raises: ScenarioError"""
+    if (wider := sweep.sharing(0)[0]) is sweep:
+        return
+    try:
+        checks.check(wider)
+    except ScenarioError as error:
+        raise ScenarioError("shared_with", error.value, error.allowed, error.problem) from None
+    # Only the sweep's own plug-ins are hashed and sent to the workers.
+    if unsent := plugins_among(x.name for x in wider.protocols).keys() - set(sweep.needed_names):
+        allowed = "built-in protocols, and plug-ins that the sweep simulates"
+        raise ScenarioError("shared_with", min(unsent), allowed, "a plug-in that the sweep does not use")
 
 
 def _validate(tree: dict[str, Any]) -> SweepDocument:

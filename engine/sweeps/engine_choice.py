@@ -30,7 +30,8 @@ def code_name(sweep: Sweep, run: int) -> str:
     """Return a name for the compiled code that a run needs, made of its protocol and its radio."""
     document = sweep.as_written(run)
     name, order = document.get("protocol", {}).get("name"), (document.get("radio") or {}).get("order", "")
-    return f"{name}{sweep.plugins.get(name, '')} {sweep.radio_kind(run // sweep.repetitions)} {order}".strip()
+    state = sweep.plugin_states.get(name, "")
+    return f"{name}{state} {sweep.radio_kind(run // sweep.repetitions)} {order}".strip()
 
 
 def uses_compiled_code(sweep: Sweep, run: int) -> bool:

@@ -98,6 +98,12 @@ class Sweep:
         """The source hash of each plug-in that the sweep uses, by protocol name."""
         return dict(self.plain.get("plugins", {}))
 
+    @property
+    def plugin_states(self) -> dict[str, str]:
+        """By protocol name, a text that changes with the plug-in's source and with its inputs (`engine.plugins.inputs`)."""
+        inputs = self.plain.get("plugin_inputs", {})
+        return {name: digest + inputs.get(name, "") for name, digest in self.plugins.items()}
+
     def check_plugins(self, among: Container[str] | None = None) -> None:
         """Raise ScenarioError if a plug-in of the sweep is missing or changed, or a plug-in replaces a built-in protocol.
 

@@ -1,6 +1,6 @@
 """Finds the runs of one sweep in another sweep, so that their rows can be used again.
 
-Two runs are the same if they have the same scenario and the same source of their plug-ins. The scenario consists of what
+Two runs are the same if they have the same scenario and the same state of their plug-ins. The scenario consists of what
 the sweep writes, the seed, and the area and times that the run shares with its rivals. A row is reused if its run is the
 same and it has the wanted metrics. How the two documents came to differ plays no part.
 
@@ -17,6 +17,9 @@ from functools import cached_property
 from itertools import product
 from typing import Any
 
+import numpy as np
+from numpy.typing import NDArray
+
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
 from engine.run.batch import WITHOUT_LOSS, varied
@@ -28,7 +31,7 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import metrics_of, need_judges
 from engine.sweeps.shared_times import TIMES, Digits
 
-NEEDED = ("point", "seed", "error", "automatic", "worst_s", "worst_why")
+NEEDED = ("point", "seed", "error", "method", "automatic", "worst_s", "worst_why")
 """The columns of stored rows that `Reuse` reads."""
 _OF_PROTOCOL = ("stabilised_s.", "count.", "mean.")
 """A new protocol may add such default metrics. They are null in the rows of protocols that lack them."""
@@ -37,6 +40,16 @@ _MOST_TRIED = 2_000
 type Columns = Mapping[str, Sequence[Any]]
 type KnownTimes = dict[tuple[Digits, int], dict[str, float]]
 """The times that rows have recorded, by their group of rivals and their repetition."""
+
+
+def best_rows(runs: NDArray[Any], has_failed: NDArray[Any], settled: int = 0) -> NDArray[np.intp]:
+    """Return the index of one row for each run, in the order of the runs.
+
+    A run may have failed in one version and succeeded in another. Unless it is among the first `settled` rows, a failed
+    row yields to a successful row. Otherwise the first row counts.
+    """
+    order = np.argsort(has_failed & (np.arange(len(runs)) >= settled), kind="stable")
+    return order[np.unique(runs[order], return_index=True)[1]]
 
 
 class Reuse:
@@ -62,7 +75,11 @@ class Reuse:
         # A run may have failed because of its engine or its timeout, which change no other row.
         keeps_errors = (self.earlier.method, self.earlier.timeout_s) == (sweep.method, sweep.timeout_s)
         rows = zip(columns["point"], columns["seed"], columns["error"], columns["automatic"], strict=True)
+        # A sweep that names its engine wants that engine's rows, for example to check the other engine.
+        takes_any_engine = sweep.method in ("auto", self.earlier.method)
         for index, (old, seed, error, automatic) in enumerate(rows):
+            if not takes_any_engine and columns["method"][index] != sweep.method:
+                continue
             if 0 <= (repetition := seed - first_seed) < repetitions and (error is None or keeps_errors):
                 for new in self.points(old):
                     if self._has_times(old, new, repetition, automatic):
@@ -152,9 +169,11 @@ class Reuse:
         earlier, sweep = self.earlier, self.sweep
         if (earlier.method == "routes") != (sweep.method == "routes"):
             return False
-        if earlier.plugins != sweep.plugins or self._added_metrics:
+        if earlier.plugin_states != sweep.plugin_states or self._added_metrics:
             name = sweep.protocol_name(new)
-            if earlier.plugins.get(name) != sweep.plugins.get(name) or not self._lacks_added_metrics(name):
+            if earlier.plugin_states.get(name) != sweep.plugin_states.get(
+                name
+            ) or not self._lacks_added_metrics(name):
                 return False
         if self._changed_compared and self._may_start_differently(new):
             return False
@@ -169,7 +188,7 @@ class Reuse:
     @cached_property
     def _changed_compared(self) -> set[str]:
         """The protocols in the scenarios' `compare` whose source has changed."""
-        before, now = self.earlier.plugins, self.sweep.plugins
+        before, now = self.earlier.plugin_states, self.sweep.plugin_states
         return {name for name in self.sweep.compared_names if before.get(name) != now.get(name)}
 
     def _may_start_differently(self, point: int) -> bool:
@@ -216,7 +235,8 @@ class Reuse:
     @cached_property
     def _has_same_code(self) -> bool:
         return all(
-            self.earlier.plugins.get(x) == self.sweep.plugins.get(x) for x in self.earlier.protocol_names
+            self.earlier.plugin_states.get(x) == self.sweep.plugin_states.get(x)
+            for x in self.earlier.protocol_names
         )
 
     def _keeps_times(self, old: int, new: int, repetition: int, automatic: str | None) -> bool | None:
@@ -227,10 +247,13 @@ class Reuse:
         then, times = earlier.shared_times, sweep.shared_times
         found: bool | None = None
         if not (then.may_differ(before) or times.may_differ(now)):
-            if self._has_same_code or automatic is None:
+            if self._has_same_code:
                 return True
             # Only a row can tell whether a plug-in's earlier source has delayed its rivals.
-            found = self._agrees(automatic, new, repetition) or None
+            if not self._may_delay_some_seeds(new):
+                if automatic is None:
+                    return True
+                found = self._agrees(automatic, new, repetition) or None
         elif self._has_same_code and then.deciding(before) == times.deciding(now):
             found = True
         elif self._has_same_code and earlier.first_seed == sweep.first_seed and self._known is None:
@@ -238,6 +261,13 @@ class Reuse:
             found = None if then.of(before, 0) == times.of(now, 0) else False
         self._same_times[before, now] = found
         return found
+
+    def _may_delay_some_seeds(self, point: int) -> bool:
+        """Return whether a point's rivals may share a medium, where an overlay delays them on some networks only."""
+        with suppress(ScenarioError):
+            radio = load_scenario(_written(self.sweep, point)).with_radio().radio
+            return radio.shares_medium or any(axis.changes("radio") for axis in self.earlier.axes)
+        return True
 
 
 class _Index:

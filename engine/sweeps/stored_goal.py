@@ -8,7 +8,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps.folder import Folder
 from engine.sweeps.goal import SweepGoal, load_goal
 from engine.sweeps.grid import Sweep
-from engine.sweeps.metrics import spelt_out
+from engine.sweeps.metrics import check, spelt_out
 
 GOAL_FILE = "goal.json"
 
@@ -36,14 +36,18 @@ def with_recorded_metrics(sweep: Sweep, folder: Folder) -> Sweep:
     except ScenarioError:  # the folder is new, or claiming it reports the error
         return sweep
     of_goal = sweep.goal.metrics if sweep.goal else {}
-    has_same_protocols = (stored.protocol_names, stored.plugins) == (sweep.protocol_names, sweep.plugins)
-    if not has_same_protocols or not (sweep.goal or read_goal(folder)):
+    if stored.protocol_names != sweep.protocol_names or not (sweep.goal or read_goal(folder)):
         return sweep
     listed = sweep.metrics
     while listed and listed[-1] in spelt_out(of_goal.values()):
         listed = listed[:-1]
     if stored.metrics[: len(listed)] != listed or not {*sweep.metrics} <= {*stored.metrics}:
         return sweep
+    if stored.plugin_states != sweep.plugin_states:
+        try:
+            check(stored.plain.get("metrics", ()), sweep.protocols, routes=sweep.method == "routes")
+        except ScenarioError:  # the edited plug-in has lost a metric
+            return sweep
     plain = {name: x for name, x in sweep.plain.items() if name != "metrics"}
     plain |= {name: x for name, x in stored.plain.items() if name == "metrics"}
     return replace(sweep, plain=plain, metrics=stored.metrics)

@@ -68,18 +68,18 @@ def run(args: Namespace) -> int:
     check_used(args.plugin, sweep.needed_names, remedy)
     if note:
         sys.stderr.write(f"warning: {note}\n")
+    if (folder := open_folder(args.out) if args.out else None) is not None:
+        sweep = with_recorded_values(sweep, folder)
     _print_foreseen(sweep, dry_run=args.dry_run)
     if args.dry_run:
         check_pairs(sweep)
         _print_estimate(sweep)
         return 0
-    if not args.out:
+    if folder is None:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
-    folder = open_folder(args.out)
     # Trying the plug-ins takes a process, which a folder that has all runs does not need.
     if is_new := not folder.exists("sweep.json"):
         check_transfer(sweep)
-    sweep = with_recorded_values(sweep, folder)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         # Results of another engine version cannot be continued, but a complete sweep can still be reported.
         # A goal needs only the rows, so it is answered without Spark.

@@ -18,7 +18,7 @@ from engine.sweeps.columns import axis_columns
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.folder import CHUNK
 from engine.sweeps.origin import stored_origin
-from engine.sweeps.reuse import NEEDED, Columns, Reuse
+from engine.sweeps.reuse import NEEDED, Columns, Reuse, best_rows
 from engine.sweeps.rows import row_columns
 from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
 
@@ -26,6 +26,12 @@ from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
 def _needed(table: pa.Table) -> Columns:
     """Return the columns that `Reuse` reads. Those that an earlier format lacks are null."""
     return {x: table[x].to_pylist() if x in table.column_names else [None] * len(table) for x in NEEDED}
+
+
+def one_row_each(table: pa.Table, settled: int = 0) -> pa.Table:
+    """Return one row for each run, as `best_rows` chooses it."""
+    has_failed = table["error"].is_valid().to_numpy() if "error" in table.column_names else np.array(False)
+    return table.take(best_rows(table["run"].to_numpy(), has_failed, settled))
 
 
 def renumbered(table: pa.Table, reuse: Reuse) -> pa.Table:
@@ -73,7 +79,7 @@ class EarlierRows:
         """Whether a chunk has a row that is unusable only because of its automatic area or times."""
         # Consecutive chunks mostly take their rows from the same few files.
         self._rows_of = lru_cache(8)(lambda name: renumbered(self._read(name), self._reuses[name]))
-        runs, failed = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
+        runs, succeeded = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
         for name, data, reuse in extension.read_earlier(folder, sweep, names):
             poll()
             if (table := _decode(data, reuse)) is None:
@@ -85,8 +91,9 @@ class EarlierRows:
                 self._reuses[name] = reuse
                 self._files.append((min(places), max(places), name))
                 runs.append(np.array(places))
-                failed.append(runs[-1][[columns["error"][k] is not None for k in indices]])
-        self._runs, self._failed = np.unique(np.concatenate(runs)), np.unique(np.concatenate(failed))
+                succeeded.append(runs[-1][[columns["error"][k] is None for k in indices]])
+        self._runs = np.unique(np.concatenate(runs))
+        self._failed = np.setdiff1d(self._runs, np.concatenate(succeeded))
         self._files.sort()
         self._longest = max((last - first for first, last, _ in self._files), default=0)
 
@@ -129,7 +136,7 @@ class EarlierRows:
         names = [name for _, last, name in self._files[start:stop] if last >= first]
         table = pa.concat_tables(map(self._rows_of, names))
         table = table.filter((pc.field("run") >= first) & (pc.field("run") < end))
-        return table.take(np.unique(table["run"].to_numpy(), return_index=True)[1])
+        return one_row_each(table)
 
     def _read(self, name: str) -> pa.Table:
         if (table := _decode(self._folder.read(name), self._reuses[name])) is None:
@@ -141,6 +148,8 @@ class EarlierRows:
         backwards = {x: Reuse(self._sweep, x.earlier) for x in set(self._reuses.values())}
         for name in filterfalse(extension.is_borrowed, self._reuses):
             reuse = self._reuses[name]
+            if reuse.earlier.method not in ("auto", self._sweep.method):
+                continue  # the chunks may have the rows of the other engine, which that version cannot use
             table = self._read(name)
             indices, runs = reuse.places(_needed(table))
             points = (run // self._sweep.repetitions for run in runs)

@@ -3,11 +3,13 @@
 import shutil
 import sys
 from contextlib import suppress
+from dataclasses import replace
 from math import ceil
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, sweep_id
 from engine.sweeps.damage import DamagedFile
+from engine.sweeps.document import check_shared
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.rows import disk_bytes
 from engine.sweeps.stored_goal import with_recorded_metrics
@@ -28,19 +30,33 @@ def with_recorded_values(sweep: Sweep, folder: Folder) -> Sweep:
         stored = folder.sweep()
         if sweep_id(stored) == sweep_id(sweep):
             return sweep
+        # The user's unchanged document lacks the field that the folder has added.
+        if {key: x for key, x in stored.plain.items() if key != "shared_with"} == sweep.plain:
+            return replace(sweep, plain=stored.plain)
         versions = [stored, *extension.versions(folder).values()]
-        choices = {sweep_id(x): x for x in (sweep, *(extension.sharing_with(x, sweep) for x in versions))}
+        sharing = [extension.sharing_with(x, sweep) for x in versions]
+        choices = {sweep_id(x): x for x in (sweep, *sharing)}
+        choices = {key: x for key, x in choices.items() if x is sweep or _has_valid_rivals(x)}
         if sweep_id(stored) in choices or len(choices) == 1:
             return choices.get(sweep_id(stored), sweep)
 
-        def merit(choice: Sweep) -> tuple[int, bool, bool]:
+        def merit(choice: Sweep) -> tuple[int, bool, bool, bool]:
             """With equally many rows, prefer a version that returns, and then the present automatic values."""
             rows, is_known = _usable_rows(folder, choice), sweep_id(choice) in map(sweep_id, versions)
-            return rows.count(0, choice.runs)[0], is_known, not rows.has_other_values
+            continues = sweep_id(choice) == sweep_id(sharing[0])  # decides if no row has the wanted metrics
+            return rows.count(0, choice.runs)[0], is_known, not rows.has_other_values, continues
 
         return max(choices.values(), key=merit)
     except OSError, ScenarioError:  # the folder is new, or claiming it reports the error
         return sweep
+
+
+def _has_valid_rivals(sweep: Sweep) -> bool:
+    """Return whether a new folder would accept `shared_with`. A former value may contradict the present base."""
+    with suppress(ScenarioError):
+        check_shared(sweep)
+        return True
+    return False
 
 
 def _usable_rows(folder: Folder, sweep: Sweep) -> EarlierRows:

@@ -57,7 +57,7 @@ class LimitedPlayer:
 
 def _child_for(sweep: Sweep, mb: float) -> LimitedProcess:
     """Return a child that has this limit and the sweep's plug-ins. The last child has its code loaded, so prefer it."""
-    key = json.dumps([mb, sweep.plugins])
+    key = json.dumps([mb, sweep.plugin_states])
     if key not in _children or not _children[key].is_alive:
         while _children:
             _children.popitem()[1].end()

@@ -9,6 +9,8 @@ from pathlib import Path
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
+from engine.core.origin import Origin
+from engine.plugins.inputs import forget_outside_modules
 from engine.sweeps import Sweep
 
 _TRIAL = """
@@ -19,16 +21,20 @@ problem = adoption_problem(sys.stdin.read())
 gc.freeze()
 sys.exit(f"\\n{problem}" if problem else 0)
 """
+_inputs: dict[str, str] = {}
+"""By protocol name, the hash of the inputs with which this process has adopted a plug-in."""
 
 
 def pack(document: str) -> str:
     """Serialise the plug-ins of a canonical sweep document as JSON; return "" if there are none. Raises ScenarioError."""
-    names = json.loads(document).get("plugins") if document else None
-    if not names:
-        return ""
-    return json.dumps(
-        [plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle") for name in names]
-    )
+    plain = json.loads(document or "{}")
+    inputs = plain.get("plugin_inputs", {})
+    plugins = [
+        plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle")
+        | {"inputs": inputs.get(name, "")}
+        for name in plain.get("plugins", ())
+    ]
+    return json.dumps(plugins) if plugins else ""
 
 
 def check_transfer(sweep: Sweep, in_worker: Callable[[Callable[[], str]], str] | None = None) -> None:
@@ -36,7 +42,7 @@ def check_transfer(sweep: Sweep, in_worker: Callable[[Callable[[], str]], str] |
 
     That process is new, unless `in_worker` can call a function in a running worker, which is much quicker.
     """
-    if packed := pack(json.dumps({"plugins": sweep.plugins})):
+    if packed := pack(json.dumps(sweep.plain)):
         cause = in_worker(lambda: adoption_problem(packed)) if in_worker else _problem_in_new_process(packed)
         if cause:
             allowed = "code that imports only installed packages and its own modules"
@@ -79,5 +85,12 @@ def failure_cause(process: subprocess.CompletedProcess[bytes]) -> str:
 def adopt(packed: str) -> None:
     """Register the plug-ins that `pack` has serialised, unless this process has them already. Raises ScenarioError."""
     for plugin in json.loads(packed or "[]"):
-        if registry.digest_of(plugin["name"]) != plugin["digest"]:
+        name, inputs = plugin["name"], plugin.get("inputs", "")
+        has_other_inputs = _inputs.get(name, "") != inputs
+        # A worker outlives the edits of the modules that it has imported.
+        if has_other_inputs and "text" in plugin:
+            modules = tuple(plugin.get("modules", {}).items())
+            forget_outside_modules(Origin(plugin["path"], 1, "", plugin["text"], modules=modules))
+        if has_other_inputs or registry.digest_of(name) != plugin["digest"]:
             plugin_transfer.unpack(plugin)
+            _inputs[name] = inputs

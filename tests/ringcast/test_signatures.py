@@ -105,7 +105,11 @@ def test_every_public_function_has_type_hints_and_the_keywords_are_the_fields_of
 
     assert keywords(ringcast.run) == {*Scenario.model_fields, *OPTIONS}
     for function in (ringcast.sweep, ringcast.sweep_deliveries, ringcast.sweep_nodes):
-        assert keywords(function) == SweepDocument.model_fields.keys() - {"plugins", "shared_with"}
+        assert keywords(function) == SweepDocument.model_fields.keys() - {
+            "plugins",
+            "plugin_inputs",
+            "shared_with",
+        }
 
 
 def test_cloudpickle_sends_every_reachable_class_and_exported_function_by_its_name(reachable):

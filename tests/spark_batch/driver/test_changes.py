@@ -2,7 +2,9 @@
 
 import json
 import shutil
+import sys
 from argparse import ArgumentParser
+from inspect import getsource
 from itertools import count
 
 import pyarrow.parquet as pq
@@ -11,10 +13,14 @@ import pytest
 import ringcast
 from engine import registry
 from engine.core.errors import ScenarioError
+from engine.protocols import spine
 from engine.registry import register
 from engine.sweeps import Folder, extension, load_sweep
 from engine.sweeps.reuse import Reuse
+from engine.sweeps.rows import Rows
 from spark_batch.commands import sweep as sweep_command
+from spark_batch.executor import plugins
+from spark_batch.executor.play import NO_RESULT, Player
 from spark_batch.spark import session as sessions
 from tests.engine.plugins.support import written
 from tests.spark_batch import support
@@ -88,6 +94,7 @@ def test_a_changed_sweep_simulates_only_its_new_runs_and_can_go_back(case, simul
     assert (len(set(simulated)), earlier_rows(tmp_path)) == (new, set_aside)
     assert support.rows(Folder(tmp_path)) == expected[1]
     assert ringcast.read_sweep(tmp_path, version=1)._table.to_pylist() == expected[0]
+    assert ("axis titles" in ringcast.read_sweep(tmp_path).versions["differs_in"][0]) == (case == "titles")
     simulated.clear()
     play(Folder(tmp_path), first)
     assert (simulated, support.rows(Folder(tmp_path))) == ([], expected[0])
@@ -119,6 +126,7 @@ def test_an_edit_of_a_plug_in_repeats_only_its_runs_and_each_version_stays_repro
     del registry.PROTOCOLS["my-flood"]
     versions = ringcast.read_sweep(out).versions
     assert versions[["version", "differs_in"]].values.tolist() == [[1, "plugins"], [2, ""], [3, "plugins"]]
+    assert [x.splitlines()[3:] for x in versions["edits"][:2]] == [["-        net.broadcast(v, m)"], []]
     for version in (1, 2, 3):
         assert ringcast.read_sweep(out, version=version).rows["digest"].tolist() == digests[version - 1]
     first = ringcast.read_sweep(out, version=1)
@@ -202,9 +210,9 @@ def test_a_folder_keeps_the_automatic_times_of_a_rival_that_its_sweep_has_lost(s
             1, base=base | {"workload": {}}, axes=[axis("protocol.params.lease_s", *leases)], compare=None
         )
 
-    def ends_s(*leases, new):
+    def ends_s(*leases, new, **changes):
         simulated.clear()
-        play(Folder(tmp_path), of(*leases))
+        play(Folder(tmp_path), load_sweep(of(*leases).plain | changes))
         assert len(set(simulated)) == new
         # The stored document gives the same rows in a new folder.
         rows, document = support.rows(Folder(tmp_path)), Folder(tmp_path).sweep().plain
@@ -219,6 +227,16 @@ def test_a_folder_keeps_the_automatic_times_of_a_rival_that_its_sweep_has_lost(s
     assert ends_s(2, new=0) == early
     with pytest.raises(ScenarioError, match=r"shared_with.*not such an axis"):
         sweep(1, shared_with={"topology.n": [9]})
+    assert ends_s(2, 10, new=0) == late
+    shutil.rmtree(tmp_path / "earlier-rows")
+    assert (ends_s(2, 10, new=0), extension.versions(Folder(tmp_path))) == (late, {})
+    assert ends_s(2, 10, new=2, metrics=["bytes"]) == late
+    (file := tmp_path / "in.json").write_text(json.dumps(of(2, 10).plain))
+    sweep_command.add_options(parser := ArgumentParser())
+    parser.set_defaults(plugin=[])
+    sweep_command.run(parser.parse_args([str(file), "--out", str(tmp_path), "--dry-run"]))
+    start_s = json.loads(support.rows(Folder(tmp_path))[0]["automatic"])["workload.start_s"]
+    assert f"start_s {start_s:g}" in capsys.readouterr().out
 
 
 def test_a_scenario_is_found_on_a_very_long_range_and_below_another_axis():
@@ -252,3 +270,116 @@ def test_a_users_own_sweep_json_is_not_replaced_before_it_has_run(simulated, tmp
     with pytest.raises(ScenarioError, match="it holds another sweep"):
         play(Folder(tmp_path), sweep(2))
     assert (tmp_path / "sweep.json").read_text() == own
+
+
+OUTSIDE = {
+    "a function of another module": ("import outside", "outside.copies()"),
+    "a module that it imports": ("import indirect", "indirect.outside.copies()"),
+    "data in a dict": ("import json\nDATA = json.loads(Path(FILE).read_text())", 'DATA["copies"]'),
+    "the environment": ('import os\nDATA = {"copies": int(os.environ["COPIES"])}', 'DATA["copies"]'),
+}
+
+
+@pytest.mark.parametrize("case", OUTSIDE)
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_an_edit_outside_a_plug_in_repeats_its_runs(case, simulated, tmp_path, monkeypatch):  # noqa: F811
+    def set_copies(n):
+        (library / "outside.py").write_text(f"def copies():\n    return {n}\n")
+        (library / "data.json").write_text(json.dumps({"copies": n}))
+        monkeypatch.setenv("COPIES", str(n))
+
+    (library := tmp_path / "library").mkdir()
+    (library / "indirect.py").write_text("import outside")
+    monkeypatch.syspath_prepend(library)
+    monkeypatch.setattr(plugins, "_inputs", {})
+    prelude, copies = OUTSIDE[case]
+    file = written(tmp_path, TWICE[0], f"for _ in range({copies}): {TWICE[0]}")
+    prelude = f"from pathlib import Path\n{prelude}".replace("FILE", repr(str(library / "data.json")))
+    file.write_text(file.read_text().replace("\nfrom ", f"\n{prelude}\nfrom ", 1))
+    sent = {}
+    for n, new in ((1, {0, 1}), (10, {1}), (1, set())):
+        set_copies(n)
+        for name in ("outside", "indirect"):
+            sys.modules.pop(name, None)
+        register(file)
+        simulated.clear()
+        play(Folder(tmp_path / "out"), edited := sweep(1, axes=RIVALS, compare=None))
+        assert {point for point, _ in simulated} == new
+        rows = support.plain_loop(edited)
+        assert support.rows(Folder(tmp_path / "out")) == rows
+        sent[n] = rows[1]["all_transmissions"], plugins.pack(json.dumps(edited.plain))
+    assert sent[10][0] > sent[1][0]
+    # A worker that has the plug-in with the first inputs loads it again.
+    plugins.adopt(sent[1][1])
+    set_copies(10)
+    plugins.adopt(sent[10][1])
+    assert Player(edited).row(1)["all_transmissions"] == sent[10][0]
+
+
+def test_a_plug_in_that_reads_nothing_keeps_the_document_of_earlier_releases(tmp_path):
+    assert "plugin_inputs" not in with_plugin(tmp_path).plain
+
+
+def test_rows_that_a_dropped_overlay_has_delayed_on_some_seeds_are_not_reused(tmp_path):
+    (file := tmp_path / "mine.py").write_text(getsource(spine).replace('name="spine"', 'name="mine"'))
+    register(file)
+    base = {"version": 1, "topology": {"kind": "geometric", "n": 12, "mean_degree": 6}, "workload": {}}
+    base |= {"radio": {"kind": "log-distance"}, "protocol": {"name": "flooding"}}
+    before, now = (
+        sweep(2, base=base, axes=[axis("protocol.name", *names)], compare=None, first_seed=2)
+        for names in (["flooding", "mine"], ["flooding"])
+    )
+    rows = [Player(before).row(run) for run in (0, 1)]
+    assert [row["digest"] == Player(now).row(row["run"])["digest"] for row in rows] == [True, False]
+    registry.remove("mine")
+    reuse = Reuse(load_sweep(before.plain, checked=True), now)
+    assert reuse.places({name: [row[name] for row in rows] for name in rows[0]}) == ([0], [0])
+
+
+@pytest.mark.parametrize("slow_run", [0, 1])
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_successful_row_is_preferred_to_a_failed_one(slow_run, simulated, tmp_path, monkeypatch):  # noqa: F811
+    row = Player.row
+
+    def timing_out(player, run):
+        is_late = player.sweep.timeout_s < 1 and run == slow_run
+        return Rows(player.sweep).of(run, NO_RESULT | {"error": "timeout"}) if is_late else row(player, run)
+
+    monkeypatch.setattr(Player, "row", timing_out)
+    for timeout_s, new, failed in ((0.5, 1, 1), (99, 1, 0), (0.5, 0, 0), (99, 0, 0)):
+        simulated.clear()
+        play(folder := Folder(tmp_path), sweep(1, timeout_s=timeout_s))
+        assert (len(set(simulated)), folder.read_summary()["runs_failed"]) == (new, failed)
+        assert sum(x["error"] is not None for x in support.rows(folder)) == failed
+
+
+def test_a_sweep_that_names_its_engine_reuses_only_that_engines_rows():
+    rows = {"point": [0, 1], "seed": [7, 7], "error": [None] * 2, "automatic": [None] * 2}
+    rows["method"] = ["compiled", "interpreted"]
+    usable = [Reuse(sweep(1, method="auto"), sweep(1, method=x)).places(rows)[1] for x in rows["method"]]
+    assert usable == [[0], [1]]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_an_edit_of_a_plug_in_keeps_the_metrics_of_earlier_goals(simulated, tmp_path):  # noqa: F811
+    steps = (
+        ((), "bytes", 2),
+        ((), "all_transmissions", 0),
+        (TWICE, "all_transmissions", 1),
+        (TWICE, "bytes", 0),
+    )
+    for edit, metric, new in steps:
+        register(written(tmp_path, *edit))
+        simulated.clear()
+        goal = {"minimise": metric, "choose": ["protocol.name"]}
+        play(Folder(tmp_path / "out"), sweep(1, axes=RIVALS, compare=None, goal=goal))
+        assert len(set(simulated)) == new
+
+
+@pytest.mark.parametrize("value", [5, None, [1], "nope", "my-flood"])
+def test_former_values_are_checked_like_those_of_an_axis(value, tmp_path):
+    register(written(tmp_path))
+    fields = {"axes": [axis("protocol.name", "flooding", "shen")], "compare": None}
+    sweep(1, **fields, shared_with={"protocol.name": ["psvr"]})
+    with pytest.raises(ScenarioError, match=r"^shared_with"):
+        sweep(1, **fields, shared_with={"protocol.name": [value]})
