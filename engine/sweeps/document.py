@@ -255,7 +255,10 @@ def _respelt_steps(steps: Steps) -> Steps:
     """Return the axis with its values in canonical spelling if they are protocols, and unchanged otherwise."""
     if steps.values is None or steps.path not in PROTOCOL_PATHS:
         return steps
-    values = (respelt(x) if steps.path == "protocol" else respelt({"name": x})["name"] for x in steps.values)
+    if steps.path == "protocol":
+        values = (respelt({"name": x} if isinstance(x, str) else x) for x in steps.values)
+    else:
+        values = (respelt({"name": x})["name"] for x in steps.values)
     return steps.model_copy(update={"values": tuple(values)})
 
 
