@@ -87,7 +87,7 @@ class Drawing:
             self.notes["† Some runs never healed, and the mean leaves them out."] = None
         if found.n and self.layout.point(digits) in self.starred:
             text += "*"
-            self.notes["* Falls short of a rival's reach, so it looks better than it is."] = None
+            self.notes["* Falls short of a rival's reach, so it cannot win by this metric."] = None
         return text.rstrip()
 
     def name_rows(self, panel: Axes, title: str) -> None:
