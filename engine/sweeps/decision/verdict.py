@@ -6,12 +6,12 @@ It ties with the remaining rivals if they have met the bounds, and their interva
 Nobody wins if every choice has missed a bound. Anything else is open, because more seeds could change it.
 
 An *obstacle* counts as a missed bound, so that nothing wins by failing or by doing less. One obstacle is the rule on
-reach. It compares the choices that miss no bound, including those with another obstacle. A bound on deliveries replaces
-that rule, but only for the subscribers that its metric counts.
+reach. It compares the choices whose measured values miss no bound, including those with another obstacle. A bound on
+deliveries replaces that rule, but only for the subscribers that its metric counts.
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import inf
 from typing import Literal, NamedTuple
 
@@ -43,7 +43,7 @@ class Candidate:
     cost: float
     """The mean with the sign that makes less better; infinite if there is no mean."""
     standing: Standing | None = None
-    """None if the choice misses a bound."""
+    """None if its measured values miss a bound."""
     may_be_barred: bool = False
     """Whether its reach is too low only beside choices that may yet miss a bound."""
     is_starred: bool = False
@@ -86,10 +86,11 @@ def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) 
         bounds = [judged(bound, sample) for bound in goal.bounds]
         cost = inf if mean.value is None else _sign(goal) * mean.value
         found.append(Candidate(k, name, point, sample, mean, bounds, reach, obstacle, cost))
-    sure = _standings(
-        [x for x in found if all(bound.state == "met" for bound in x.bounds)], goal.metric, goal.bounds
-    )
-    for x, standing in _standings([x for x in found if not x.misses_bound], goal.metric, goal.bounds).items():
+    # A failed run says nothing about a bound, so it does not remove a rival from the rule on reach.
+    measured = {x: _measured_states(x, goal) for x in found}
+    sure = _standings([x for x in found if measured[x] <= {"met"}], goal.metric, goal.bounds)
+    pool = [x for x in found if "missed" not in measured[x]]
+    for x, standing in _standings(pool, goal.metric, goal.bounds).items():
         x.standing = standing
         if standing["is_starred"] and not x.obstacle:
             x.may_be_barred = x in sure and not sure[x]["is_starred"]
@@ -97,6 +98,13 @@ def candidates(evidence: Evidence, points: Sequence[int], names: Sequence[str]) 
     for x, standing in _standings(found, goal.metric).items():
         x.is_starred = standing["is_starred"] and x.state == "missed"
     return found
+
+
+def _measured_states(x: Candidate, goal: SweepGoal) -> set[BoundState]:
+    """Return the states of the bounds according to the runs that have not failed."""
+    sample = replace(x.sample, runs=x.sample.runs - x.sample.failed, failed=0)
+    bounds = [judged(bound, sample) for bound in goal.bounds] if x.sample.failed else x.bounds
+    return {bound.state for bound in bounds}
 
 
 def _standings(

@@ -200,6 +200,20 @@ def test_a_rival_with_one_bad_run_still_bars_those_that_deliver_little(flaw):
     assert outcome(answer(row, minimise="healed_s")) == ("nobody", [])
 
 
+@pytest.mark.parametrize("share", [{}, {"share": 0.7}])
+@pytest.mark.parametrize(("budget", "verdict"), [(5000, "nobody"), (500, "winner")])
+def test_a_rival_with_a_failed_run_bars_others_unless_its_measured_values_miss_a_bound(
+    budget, verdict, share
+):
+    def row(k, j):
+        if k < 7 and j == 2:
+            return {"error": "timeout"}
+        return {"bytes": (100, 200, 900)[j], "delivery_ratio": (0.05, 0.05, 1)[j]}
+
+    bounds = [{"metric": "bytes", "at_most": budget} | share]
+    assert outcome(answer(row, bounds=bounds, seeds=16))[0] == verdict
+
+
 @pytest.mark.parametrize("goal", [{}, {"maximise": "delivery_ratio"}])
 @pytest.mark.parametrize(
     ("bound", "winner"), [(ENOUGH, "Shen"), ({"metric": "received", "at_least": 40}, "PSVR")]
