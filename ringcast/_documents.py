@@ -13,11 +13,13 @@ from engine.documents.code import REMEDY
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
-from engine.plugin_reload import current_plugins
+from engine.plugin_reload import current_plugins, follow_values
 from engine.plugins.loaded_source import changed_files
 from engine.plugins.parts import own_functions
+from engine.registry import protocols
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
+from engine.sweeps.document import with_plugins
 from ringcast._axes import base_and_axes
 from ringcast._frames import is_table
 from ringcast._graphs import is_graph
@@ -68,8 +70,12 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
     """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     with current_plugins() as used:
+        registered = protocols()
         sweep = _converted_sweep(given)
         used += sweep.needed_names
+    # A protocol that is given as an object has just been registered, and is not among these.
+    if follow_values(registered[name] for name in used if name in registered):
+        sweep = with_plugins(sweep)
     sys.stderr.write(checks.notice(checks.of_documents(sweep)))
     imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
     for path in changed_files(f for spec in imported for f in own_functions(spec)):

@@ -14,6 +14,7 @@ from engine.run.measure.metrics import Results
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import delays_s
+from engine.scenario.spelling import needed_protocols
 from ringcast import _accounts, _graphs, _notebook_picture
 from ringcast._documents import Request, Source, read_scenario
 from ringcast._keywords import ScenarioFields
@@ -45,10 +46,7 @@ def run(
     def read() -> Request:
         with current_plugins() as used:
             request = read_scenario(scenario, fields)
-            used += [
-                request.scenario.protocol.name,
-                *(x.protocol.name for x in request.scenario.compare if x.protocol),
-            ]
+            used += needed_protocols(request.scenario.model_dump(include={"protocol", "compare"}))
         return request
 
     return _with_warnings(Played(read, engine, interval_s))

@@ -19,6 +19,7 @@ from engine.sweeps.folder import CHUNK, EARLIER_ROWS, SOURCES_FILE, chunk_name
 from engine.sweeps.goal import load_goal
 from engine.sweeps.reuse import KnownTimes
 from engine.sweeps.stored_goal import GOAL_FILE
+from engine.sweeps.stored_plugins import parse_sources
 from spark_batch.driver.earlier_rows import one_row_each, renumbered
 
 
@@ -43,7 +44,7 @@ def version_table(folder: Folder, sweep: Sweep, texts: Mapping[str, str]) -> pd.
 
     def edits(version: int, other: Sweep) -> str:
         lines: list[str] = []
-        for name, entry in sources.parse(version_file(folder, version, SOURCES_FILE), other).items():
+        for name, entry in parse_sources(version_file(folder, version, SOURCES_FILE), other).items():
             if name in texts:
                 ours, theirs = texts[name].splitlines(), sources.text_of(entry).splitlines()
                 lines += unified_diff(ours, theirs, name, f"{name}, version {version}", n=0, lineterm="")

@@ -22,6 +22,7 @@ from engine.sweeps.columns import axis_columns
 from engine.sweeps.problems import unfinished
 from engine.sweeps.public import public_sweep
 from engine.sweeps.rows import row_columns
+from engine.sweeps.stored_plugins import parse_sources
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -45,7 +46,7 @@ def export_rows(root: Path, id: str, form: str, own_goal: str | None = None) -> 
             tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
         )
     document = public_sweep(replace(sweep, goal=folders.goal_of(root, id, own_goal)).with_goal)
-    plugins = list(sources.parse(sources.read(folder), sweep).values())
+    plugins = list(parse_sources(sources.read(folder), sweep).values())
     return parquet.as_parquet(
         tables,
         columns,

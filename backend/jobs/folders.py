@@ -52,7 +52,7 @@ def make_for(root: Path, id: str, submission: Submission) -> None:
 
 def check_plugins(root: Path, id: str) -> None:
     """Raise ScenarioError unless the plug-ins of a sweep are loaded as they were."""
-    sweep_of(root, id).check_plugins()
+    sweep_of(root, id).check_inputs()
 
 
 def first_included(root: Path, ids: list[str], submission: Submission) -> str | None:

@@ -24,7 +24,7 @@ from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.public import public_scenario
-from engine.scenario.spelling import compared_protocols
+from engine.scenario.spelling import needed_protocols
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.chart_names import SweepNames, chart_names
 from engine.sweeps.damage import DamagedFile
@@ -268,14 +268,14 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         worst_why=row["worst_why"],
         automatic=json.loads(row["automatic"] or "{}"),
         document=public_scenario(document_of_row(row["engine"], document, row["automatic"])),
-        no_replay=_plugin_problem(sweep, [name, *compared_protocols(document)]),
+        no_replay=_plugin_problem(sweep, needed_protocols(document)),
     )
 
 
 def _plugin_problem(sweep: Sweep, names: list[str]) -> Problem | None:
     """Return why this server lacks one of these protocols of a sweep, or None. Stored code is never executed."""
     try:
-        sweep.check_plugins(names)
+        sweep.check_inputs(names)
     except ScenarioError as error:
         allowed = (
             "the plug-in as it was swept: restart the server with --plugin FILE.py, or call ringcast.register before "

@@ -1,8 +1,9 @@
-"""Hashes the *inputs* of a plug-in: what decides its behaviour although the hash of its source does not cover it.
+"""Records the *inputs* of a plug-in: what decides its behaviour although the hash of its source does not cover it.
 
-These are the author's modules outside the plug-in's folder, the data files that the code names, and the values that the
-plug-in holds, wherever they came from. The hash only decides whether stored rows are reused. So it may change without
-need, which costs runs, but must not miss a change. Installed libraries and Ringcast itself do not count.
+These are the values that the plug-in holds, wherever they came from, and what lies *outside* it: the author's modules in
+other folders, and the data files and environment variables that the code names. Installed libraries and Ringcast itself
+do not count. The record is made when the plug-in is loaded. Reloading, the reuse of rows, resuming and the workers all
+compare with it.
 """
 
 import ast
@@ -10,11 +11,15 @@ import linecache
 import os
 import re
 import sys
+import weakref
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from hashlib import blake2b, file_digest
 from importlib import invalidate_caches
-from importlib.util import resolve_name
+from importlib.util import cache_from_source, resolve_name
+from io import IOBase
 from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
@@ -24,6 +29,7 @@ from engine.core.origin import RINGCAST, Origin
 from engine.core.source import nested_codes
 from engine.plain import own_modules
 from engine.plugins.class_hash import Description
+from engine.plugins.loaded_source import source_of
 from engine.plugins.parts import declaration_text, is_built_in_class, own_classes, own_functions
 
 _PURE = {
@@ -34,61 +40,220 @@ _READS = re.compile(
     r"(open|load|read)(_\w+|txt)?|eval|exec|input|__import__|fromfile|fromregex|genfromtxt|memmap"
 )
 """The functions with which Python and the `_PURE` packages can bring something in."""
+_WRITES = re.compile(r"basicConfig|\w*FileHandler|save(fig|txt|z)?|to_(csv|json|parquet)|write_(text|bytes)")
+_DATA_FILE = re.compile(r"\.(?!py$)[A-Za-z]\w*$")
+_SMALL = 1 << 20
+"""A file of more bytes is read again only if its time or size has changed."""
 
 
-def inputs_of(spec: ProtocolSpec) -> str:
-    """Return the hash of a protocol's inputs, or "" if its source is all that it can depend on."""
+@dataclass(frozen=True)
+class Inputs:
+    """The hash of a plug-in's `values`, the places that it may read, and what these places `held` when it was loaded.
+
+    modules: their paths by name. files: each place where a named data file may be, also if it does not exist.
+    """
+
+    values: str = ""
+    modules: dict[str, Path] = field(default_factory=dict)
+    files: frozenset[Path] = frozenset()
+    variables: frozenset[str] = frozenset()
+    held: frozenset[tuple[str, str]] = frozenset()
+
+    def outside(self) -> frozenset[tuple[str, str]]:
+        """Return the name and the present content of each place. Neither depends on where the plug-in is."""
+        places = [*self.modules.items(), *((path.name, path) for path in self.files)]
+        found = [(name, _content(path)) for name, path in places]
+        found += ((f"${x}", _hash(_portable(os.environ[x]))) for x in self.variables if x in os.environ)
+        return frozenset(x for x in found if x[1])
+
+    def changes(self) -> list[str]:
+        """Return the names of the modules, files and variables that have changed since the record was made."""
+        return sorted({name for name, _ in self.held ^ self.outside()})
+
+    @property
+    def digest(self) -> str:
+        """The hashes of the values and of the outside, with a hyphen between them, or "" if there are no inputs."""
+        return (
+            f"{self.values}-{_hash(sorted(self.held))}" if self.values or self.held or self.variables else ""
+        )
+
+    def forget_modules(self) -> None:
+        """Make the next load of the plug-in import its outside modules again."""
+        for name, path in self.modules.items():
+            sys.modules.pop(name, None)
+            package, _, last = name.rpartition(".")
+            getattr(sys.modules.get(package), "__dict__", {}).pop(last, None)
+            linecache.checkcache(str(path))
+            with suppress(OSError):  # Python misses an edit that keeps the size, within the same second
+                os.unlink(cache_from_source(path))
+        invalidate_caches()
+
+
+_records: dict[int, Inputs] = {}
+"""By the id of a protocol's declaration."""
+
+
+def recorded(spec: ProtocolSpec) -> Inputs | None:
+    """Return the record of exactly this declaration, if it has been made."""
+    return _records.get(id(spec))
+
+
+def inputs_of(spec: ProtocolSpec) -> Inputs:
+    """Return the record of a protocol's inputs, and make it if there is none."""
+    return recorded(spec) or record(spec)
+
+
+def record(spec: ProtocolSpec) -> Inputs:
+    """Record and return the present inputs of a protocol."""
+    if id(spec) not in _records:
+        weakref.finalize(spec, _records.pop, id(spec), None)
+    _records[id(spec)] = inputs = present_inputs(spec)
+    return inputs
+
+
+def present_inputs(spec: ProtocolSpec) -> Inputs:
+    """Return the inputs as they are now. They are empty if the source is all that the protocol can depend on."""
     origin = spec.origin
     if origin is None or (origin.text and _is_closed(origin)):
-        return ""
+        return Inputs()
     functions = own_functions(spec)
     classes = [x for x in own_classes(spec) if not is_built_in_class(x)]
-    values = _Values(spec.objects.functions if spec.objects else functions, classes)
+    values = _Values(spec.objects.functions if spec.objects else functions, classes, Path(origin.path).parent)
     parts = [declaration_text(spec), *values.of(classes if spec.objects else [functions, classes])]
-    folders = {Path(x).parent for x in (origin.path, *values.code_files)}
-    if origin.text:
-        paths = {name: Path(path) for name, path in _outside_modules(origin).items()}
-        trees = [*map(_parsed, origin.texts.values()), *map(_parsed_file, paths.values())]
-        constants = (x.value for tree in trees for x in ast.walk(tree) if isinstance(x, ast.Constant))
-        values.strings.update(x for x in constants if isinstance(x, str))
-        folders.update(x.parent for x in paths.values())
-        parts += (f"{name} {_content(path)}" for name, path in sorted(paths.items()))
-    files = sorted(_named_files(values.strings, folders))
-    if spec.objects and not origin.text and not files:  # the hash of such a class follows its values already
-        return ""
-    return blake2b(ascii([parts, files]).encode(), digest_size=8).hexdigest()
+    modules = {name: Path(path) for name, path in _outside_modules(origin).items()}
+    trees = [*map(_parsed, origin.texts.values()), *map(_parsed_file, modules.values())]
+    statements = [x for tree in trees for x in tree.body]
+    definitions = [] if origin.text else [_definition(f) for f in values.functions]
+    words = {_word(x) for tree in (*statements, *definitions) for x in _reading(tree)}
+    used = [x for x in statements if not (name := _defined(x)) or name in words]
+    nodes = (x for tree in (*used, *definitions) for x in _reading(tree))
+    strings = {x.value for x in nodes if isinstance(x, ast.Constant) and isinstance(x.value, str)}
+    strings |= values.strings | {text for name, text in values.variables if name in words}
+    reads_environment = not words.isdisjoint({"environ", "getenv"})
+    # A shell sets the variable _ for each process, and the string is common in code.
+    variables = frozenset(x for x in strings - {"_"} if reads_environment and x.isidentifier())
+    strings.update(os.environ[x] for x in variables if x in os.environ)
+    code_files = [
+        origin.path,
+        *map(str, modules.values()),
+        *(f.__code__.co_filename for f in values.functions),
+    ]
+    folders = {Path(), *(Path(x).parent for x in code_files)}
+    files = frozenset(folder / name for name in filter(_DATA_FILE.search, strings) for folder in folders)
+    # The hash of a class without a file covers its values already.
+    inputs = Inputs("" if spec.objects and not origin.text else _hash(parts), modules, files, variables)
+    return replace(inputs, held=inputs.outside())
 
 
 class _Values(Description):
-    """A description that also collects the strings and paths that it meets, and the files of the functions."""
+    """A description that is the same on each machine. It collects the strings, paths and functions that it meets.
 
-    def __init__(self, functions: Iterable[FunctionType], classes: list[type]) -> None:
+    `variables` has the strings that are directly in a variable, each after the variable's name.
+    """
+
+    def __init__(self, functions: Iterable[FunctionType], classes: list[type], folder: Path) -> None:
         super().__init__(list(functions), classes)
-        self.strings, self.code_files = set[str](), set[str]()
+        self.strings, self.variables = set[str](), set[tuple[str, str]]()
+        self.functions, self._folder = list[FunctionType](), folder
 
     def of(self, value: Any) -> Iterator[str]:
-        if isinstance(value, str | Path):
+        if value is os.environ or isinstance(value, IOBase):
+            return iter(["of this process"])
+        if hasattr(type(value), "to_csv"):  # the `repr` of a DataFrame depends on the display
+            return iter([value.to_csv()])
+        if type(value) is str or isinstance(value, Path):
             self.strings.add(str(value))
+            return self._text(value)
         return super().of(value)
 
+    def _text(self, value: str | Path) -> Iterator[str]:
+        if os.path.isabs(value) and Path(value).is_relative_to(self._folder):
+            value = Path(value).relative_to(self._folder)
+        yield repr(_portable(str(value)))
+
+    def _variable(self, name: str, value: Any) -> Iterator[str]:
+        if type(value) is str or isinstance(value, Path):
+            self.variables.add((name, str(value)))
+            return iter([name, *self._text(value)])
+        return super()._variable(name, value)
+
     def _function(self, f: FunctionType) -> Iterator[str]:
-        self.code_files.add(f.__code__.co_filename)
-        constants = (x for code in nested_codes(f.__code__) for x in code.co_consts)
-        self.strings.update(x for x in constants if isinstance(x, str))
+        self.functions.append(f)
         return super()._function(f)
 
 
-def _named_files(strings: Iterable[str], folders: Iterable[Path]) -> set[str]:
-    """Return the hashes of the data files that these strings name, from the working folder or from one of `folders`."""
-    names = [x for x in strings if re.search(r"\.(?!py$)[A-Za-z]\w*$", x)]
-    paths = {folder / name for folder in (Path(), *folders) for name in names}
-    return {f"{path.name} {_content(path)}" for path in paths if os.path.isfile(path)}
+def _portable(text: str) -> str:
+    """Return only the name of a data file, whose content is hashed anyway. Any other text stays as it is."""
+    is_data_file = os.path.isabs(text) and _DATA_FILE.search(text) and os.path.isfile(text)
+    return os.path.basename(text) if is_data_file else text
+
+
+def _hash(value: object) -> str:
+    return blake2b(ascii(value).encode(), digest_size=8).hexdigest()
 
 
 def _content(path: Path) -> str:
-    with suppress(OSError), path.open("rb") as file:
-        return file_digest(file, "blake2b").hexdigest()
+    """Return the hash of a file, or "" if there is none."""
+    with suppress(OSError):
+        if os.path.isfile(path):
+            status = path.stat()
+            read = _file_hash if status.st_size > _SMALL else _file_hash.__wrapped__
+            return read(path.absolute(), status.st_size, status.st_mtime_ns, status.st_ctime_ns)
     return ""
+
+
+@lru_cache
+def _file_hash(path: Path, *_status: int) -> str:
+    with path.open("rb") as file:
+        return file_digest(file, "blake2b").hexdigest()
+
+
+def _word(node: ast.AST) -> str:
+    """Return the name of the variable, attribute or imported thing that a node reads, or ""."""
+    match node:
+        case ast.Name(id=name, ctx=ast.Load()) | ast.Attribute(attr=name) | ast.alias(name=name):
+            return name
+    return ""
+
+
+def _defined(statement: ast.stmt) -> str:
+    """Return the name of the plain function or the variable that a statement defines, or ""."""
+    match statement:
+        case ast.FunctionDef(name=name, decorator_list=[]) | ast.Assign(targets=[ast.Name(id=name)]):
+            return name
+    return ""
+
+
+def _reading(node: ast.AST) -> Iterator[ast.AST]:
+    """Yield a node and its descendants, except for those that name a file to write."""
+    yield node
+    targets: list[ast.AST] = []
+    if isinstance(node, ast.Call):
+        name = _word(node.func)
+        options = (
+            x.value for x in (*node.args, *(k.value for k in node.keywords)) if isinstance(x, ast.Constant)
+        )
+        has_mode = name == "open" and any(x in ("w", "a", "x", "wb", "ab", "xb", "wt", "at") for x in options)
+        if has_mode or _WRITES.fullmatch(name):
+            is_method_of_path = name.startswith("write_") or (
+                has_mode and isinstance(node.func, ast.Attribute)
+            )
+            targets = [node.func] if is_method_of_path else [*node.args[:1]]
+            targets += (k for k in node.keywords if k.arg in ("file", "filename", "handlers"))
+    for child in ast.iter_child_nodes(node):
+        if child not in targets:
+            yield from _reading(child)
+
+
+def _definition(f: FunctionType) -> ast.AST:
+    """Parse a function. If its lines are not Python on their own, return only its constants and names."""
+    text = source_of(f).definition
+    with suppress(SyntaxError):
+        if text:
+            return ast.parse(f"if 1:\n{text}" if text[0].isspace() else text)
+    codes = list(nested_codes(f.__code__))
+    nodes: list[ast.expr] = [ast.Constant(x) for code in codes for x in code.co_consts if isinstance(x, str)]
+    return ast.Tuple([*nodes, *(ast.Name(x, ast.Load()) for code in codes for x in code.co_names)])
 
 
 def _parsed(source: str | bytes) -> ast.Module:
@@ -126,6 +291,7 @@ def _foreign_imports(origin: Origin) -> list[str]:
     return [name for name in names if name.partition(".")[0] not in own]
 
 
+@lru_cache(maxsize=16)
 def _is_closed(origin: Origin) -> bool:
     """Return whether the texts of a plug-in file have no means of reading anything else."""
     nodes = (x for text in origin.texts.values() for x in ast.walk(_parsed(text)))
@@ -159,11 +325,3 @@ def _own_file(name: str) -> str:
         paths = [str(x) for place in places for x in (place / "__init__.py", f"{place}.py")]
     path = next(filter(os.path.isfile, paths), "")
     return "" if not path or own_modules.is_installed(path) else path
-
-
-def forget_outside_modules(origin: Origin) -> None:
-    """Make the next load of a plug-in file import the author's other modules again."""
-    for name, path in _outside_modules(origin).items():
-        sys.modules.pop(name, None)
-        linecache.checkcache(path)
-    invalidate_caches()

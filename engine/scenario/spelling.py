@@ -24,6 +24,11 @@ def respelt(choice: Any) -> Any:
     return choice
 
 
+def needed_protocols(document: Mapping[str, Any]) -> list[str]:
+    """Return the names of the protocols on which a scenario's run depends: its own, and those in `compare`."""
+    return list(dict.fromkeys([str(document.get("protocol", {}).get("name")), *compared_protocols(document)]))
+
+
 def compared_protocols(document: Mapping[str, Any]) -> list[str]:
     """Return the names of the protocols in a scenario's `compare`. A run needs them too, because it shares their start."""
     entries, names = document.get("compare"), []

@@ -122,7 +122,7 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     if checked:
         return sweep
     check_axis_names(sweep)  # again, because the defaults and the goal have added metrics
-    return _with_plugins(sweep)
+    return with_plugins(sweep)
 
 
 def _with_metrics_of(goal: SweepGoal, sweep: Sweep, *, checked: bool) -> Sweep:
@@ -166,7 +166,7 @@ def _with_text_infinities(axes: Any) -> Any:
     ]
 
 
-def _with_plugins(sweep: Sweep) -> Sweep:
+def with_plugins(sweep: Sweep) -> Sweep:
     """Return the sweep with the current source hashes of its plug-ins recorded in its document.
 
     Such a document also lists its metrics, so that the results can be read without the plug-ins.
@@ -180,7 +180,7 @@ def _with_plugins(sweep: Sweep) -> Sweep:
             raise ScenarioError("base.compare", name, error.allowed, problem) from None
     plain = {key: value for key, value in sweep.plain.items() if key not in ("plugins", "plugin_inputs")}
     if plugins := plugins_among(protocol(name).name for name in sweep.needed_names):
-        if inputs := {name: x for name in plugins if (x := inputs_of(protocol(name)))}:
+        if inputs := {name: x for name in plugins if (x := inputs_of(protocol(name)).digest)}:
             plain["plugin_inputs"] = inputs
         plain = json.loads(
             dump({**plain, "plugins": plugins, "metrics": plain.get("metrics") or sweep.metrics})

@@ -43,7 +43,7 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import check_declared
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
-from engine.sweeps.stored_titles import with_titles
+from engine.sweeps.stored_plugins import with_titles
 from engine.sweeps.versions import FORMAT, VERSIONS, Versions, is_other_engine, other_engine
 
 PART = "part.parquet"
@@ -268,7 +268,7 @@ class Folder:
         Raises: ScenarioError if the folder has results of another version, or the sweep's plug-ins have changed.
         """
         self.check_engine()
-        self.sweep().check_plugins()
+        self.sweep().check_inputs()
         if self._json(VERSIONS) != (current := Versions(FORMAT, ENGINE_VERSION)._asdict()):
             self.write(VERSIONS, json.dumps(current).encode())
 

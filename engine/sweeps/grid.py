@@ -18,6 +18,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.validation import load_part
 from engine.networks.topology import Topology
+from engine.plugins.inputs import inputs_of
 from engine.radios.radio import Radio
 from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
@@ -125,6 +126,21 @@ class Sweep:
             if among is None or name in among:
                 problem = f"the sweep used the built-in protocol {name}, which a plug-in now replaces"
                 raise ScenarioError("plugins", name, "Ringcast without this plug-in, or a new sweep", problem)
+
+    def check_inputs(self, among: Container[str] | None = None) -> None:
+        """Like `check_plugins`, but also raise ScenarioError if a plug-in has other inputs than the sweep has recorded."""
+        self.check_plugins(among)
+        for name, digest in self.plain.get("plugin_inputs", {}).items():
+            if among is None or name in among:
+                inputs = inputs_of(protocol(name))
+                if inputs.digest != digest or inputs.changes():
+                    allowed = (
+                        "its data files, other modules and environment variables as they were, or a new sweep, for "
+                        "which a server must be restarted; the old results stay readable"
+                    )
+                    raise ScenarioError(
+                        "plugins", name, allowed, f"what the plug-in {name} reads has changed"
+                    )
 
     @cached_property
     def columns(self) -> tuple[Column, ...]:

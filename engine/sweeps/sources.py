@@ -36,32 +36,6 @@ def read(folder: Folder) -> bytes:
     return b""
 
 
-def parse(data: bytes, sweep: Sweep) -> dict[str, dict[str, Any]]:
-    """Parse the content of plugins.json, and return its entries by protocol name.
-
-    Entries that are damaged, or whose source hash differs from the hash in `sweep`, are left out.
-    """
-    try:
-        entries = json.loads(data)
-    except ValueError, RecursionError:
-        return {}
-    if not isinstance(entries, list):
-        return {}
-    return {x["name"]: x for x in filter(_is_entry, entries) if sweep.plugins.get(x["name"]) == x["digest"]}
-
-
-def _is_entry(entry: Any) -> bool:
-    """Return whether JSON data has the structure of a stored plug-in."""
-    # A plug-in from a file is stored as text. A plug-in from a script or a notebook is a pickle with its sources.
-    match entry:
-        case {"name": str(), "digest": str(), "path": str(), "text": str(), "is_answer": bool()}:
-            modules = entry.get("modules", {})
-            return isinstance(modules, dict) and all(isinstance(text, str) for text in modules.values())
-        case {"name": str(), "digest": str(), "pickle": str(), "sources": dict(sources), "python": str()}:
-            return "text" not in entry and all(isinstance(text, str) for text in sources.values())
-    return False
-
-
 def text_of(entry: Mapping[str, Any]) -> str:
     """Return the source of a stored plug-in for a person to read."""
     if "text" in entry:

@@ -41,7 +41,7 @@ from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.proposal import PROPOSED_TOPOLOGY, proposed_scenario
 from engine.scenario.scenario import ProtocolChoice, Scenario, as_document, load_scenario
-from engine.scenario.spelling import compared_protocols
+from engine.scenario.spelling import needed_protocols
 from engine.scenario.true_coordinates import link_warnings
 from ringcast.cli.commands import add_command
 from ringcast.cli.documents import list_formats, print_notes, print_reading
@@ -194,8 +194,9 @@ def check_plugins(
 ) -> None:
     """Raise ScenarioError if neither the scenario nor a run that it compares uses the file of a --plugin."""
     if args.plugin:
-        compared = compared_protocols(scenario.model_dump(include={"compare"}))
-        check_used(args.plugin, [scenario.protocol.name, *compared], remedy)
+        check_used(
+            args.plugin, needed_protocols(scenario.model_dump(include={"protocol", "compare"})), remedy
+        )
 
 
 def _check_outputs(args: argparse.Namespace) -> None:

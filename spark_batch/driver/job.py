@@ -24,6 +24,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan, Sweep, sources
 from engine.sweeps.baseline import baseline_first
 from engine.sweeps.folder import SOURCES_FILE
+from engine.sweeps.stored_plugins import parse_sources
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import TRIED_RUNS, Calibration, plan_for, spread_out
 from spark_batch.driver.earlier_rows import EarlierRows
@@ -222,7 +223,7 @@ class Job:
 
     def _store_plugins(self, sweep: Sweep, ownership: Ownership) -> None:
         """Write the source of the sweep's plug-ins into the folder, unless it is there already."""
-        if sweep.plugins and sources.parse(sources.read(self.folder), sweep).keys() != sweep.plugins.keys():
+        if sweep.plugins and parse_sources(sources.read(self.folder), sweep).keys() != sweep.plugins.keys():
             ownership.check()
             self.folder.write(SOURCES_FILE, sources.pack(sweep))
 

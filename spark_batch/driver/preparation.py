@@ -76,6 +76,10 @@ def announce_change(folder: Folder, sweep: Sweep) -> int | None:
     kept = rows.count(0, sweep.runs)[0]
     is_delayed = rows.has_other_values and kept < sweep.runs
     why = "; some are simulated again, because their automatic times or area have changed" * is_delayed
+    before = folder.sweep()
+    for name, state in sweep.plugin_states.items():
+        if before.plugins.get(name) == sweep.plugins[name] and before.plugin_states[name] != state:
+            why += f"; what {name} reads has changed"
     sys.stderr.write(f"the sweep has changed: keeping {kept:,} runs, simulating {sweep.runs - kept:,}{why}\n")
     return sweep.runs - kept
 

@@ -5,12 +5,13 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
-from engine.core.origin import Origin
-from engine.plugins.inputs import forget_outside_modules
+from engine.plugins.inputs import Inputs, inputs_of, record
 from engine.sweeps import Sweep
 
 _TRIAL = """
@@ -21,8 +22,14 @@ problem = adoption_problem(sys.stdin.read())
 gc.freeze()
 sys.exit(f"\\n{problem}" if problem else 0)
 """
-_inputs: dict[str, str] = {}
-"""By protocol name, the hash of the inputs with which this process has adopted a plug-in."""
+_adopted: dict[str, tuple[str, Inputs]] = {}
+"""By protocol name, the hash of the inputs for which this process has adopted a plug-in, and the inputs that it found."""
+_OTHER_INPUTS = "A worker finds other inputs"
+_SAME_INPUTS = (
+    "the same modules, data files and environment variables here and on all workers, unchanged while the sweep runs. "
+    "Workers load the plug-in themselves, with the environment and the working folder of Spark's start. So put the "
+    "values that vary into a parameter or a file beside the plug-in, or restart Python; then repeat the sweep"
+)
 
 
 def pack(document: str) -> str:
@@ -31,7 +38,11 @@ def pack(document: str) -> str:
     inputs = plain.get("plugin_inputs", {})
     plugins = [
         plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle")
-        | {"inputs": inputs.get(name, "")}
+        | (
+            {"inputs": inputs[name], "held": sorted(inputs_of(registry.protocol(name)).held)}
+            if name in inputs
+            else {}
+        )
         for name in plain.get("plugins", ())
     ]
     return json.dumps(plugins) if plugins else ""
@@ -46,6 +57,7 @@ def check_transfer(sweep: Sweep, in_worker: Callable[[Callable[[], str]], str] |
         cause = in_worker(lambda: adoption_problem(packed)) if in_worker else _problem_in_new_process(packed)
         if cause:
             allowed = "code that imports only installed packages and its own modules"
+            allowed = _SAME_INPUTS if cause.startswith(_OTHER_INPUTS) else allowed
             raise ScenarioError(
                 "protocol", ", ".join(sweep.plugins), allowed, f"it cannot be sent to workers. {cause}"
             )
@@ -69,6 +81,8 @@ def adoption_problem(packed: str) -> str:
         try:
             adopt(json.dumps([plugin]))
         except Exception as error:  # a pickle can raise any error
+            if isinstance(error, ScenarioError) and error.allowed == _SAME_INPUTS:
+                return error.problem
             why = str(error) if isinstance(error, ScenarioError) else f"{type(error).__name__}: {error}"
             if isinstance(error, ScenarioError) and error.path == "protocol":
                 why = "a value that it uses has changed since it was registered, or differs between processes"
@@ -83,14 +97,36 @@ def failure_cause(process: subprocess.CompletedProcess[bytes]) -> str:
 
 
 def adopt(packed: str) -> None:
-    """Register the plug-ins that `pack` has serialised, unless this process has them already. Raises ScenarioError."""
+    """Register the plug-ins that `pack` has serialised, unless this process has them already.
+
+    Raises: ScenarioError, also if a plug-in has other inputs here than the sweep has recorded.
+    """
     for plugin in json.loads(packed or "[]"):
-        name, inputs = plugin["name"], plugin.get("inputs", "")
-        has_other_inputs = _inputs.get(name, "") != inputs
-        # A worker outlives the edits of the modules that it has imported.
-        if has_other_inputs and "text" in plugin:
-            modules = tuple(plugin.get("modules", {}).items())
-            forget_outside_modules(Origin(plugin["path"], 1, "", plugin["text"], modules=modules))
-        if has_other_inputs or registry.digest_of(name) != plugin["digest"]:
+        name, wanted = plugin["name"], plugin.get("inputs", "")
+        adopted, found = _adopted.get(name, ("", Inputs()))
+        if adopted == wanted and registry.digest_of(name) == plugin["digest"] and not found.changes():
+            continue
+        # A worker outlives the edits of the modules that it has imported, perhaps for another plug-in.
+        for _, earlier in _adopted.values():
+            if earlier is found or earlier.changes():
+                earlier.forget_modules()
+        try:
             plugin_transfer.unpack(plugin)
-            _inputs[name] = inputs
+        except ScenarioError as error:
+            if error.path == "protocol":  # it has another hash, which other inputs can cause
+                _check_inputs(plugin)
+            raise
+        _adopted[name] = wanted, _check_inputs(plugin)
+
+
+def _check_inputs(plugin: dict[str, Any]) -> Inputs:
+    """Record and return the inputs of a plug-in that has just been unpacked. Raises ScenarioError if they differ."""
+    name, wanted = plugin["name"], plugin.get("inputs", "")
+    found = record(registry.protocol(name)) if wanted else Inputs()
+    _adopted[name] = "not checked", found
+    values = found.values if "text" in plugin else wanted.partition("-")[0]  # a pickle brings them along
+    if replace(found, values=values).digest != wanted:
+        names = sorted({x for x, _ in found.held ^ set(map(tuple, plugin["held"]))})
+        what = ", ".join(names) or "the values of its variables"
+        raise ScenarioError("plugins", name, _SAME_INPUTS, f"{_OTHER_INPUTS} of {name}: {what}")
+    return found

@@ -59,6 +59,7 @@ def rows_task(
                 # With a limit, a child process simulates, and loads the code that it needs.
                 sweep = load_in_worker(document) if memory_mb is None else parse_sweep(document)
                 table = play_runs(sweep, first, end, earlier[index] if earlier else b"", memory_mb)
+                adopt(plugins)  # no rows are returned if an input has changed during the runs
                 return to_parquet(table, origin)
             return b""
 

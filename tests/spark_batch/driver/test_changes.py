@@ -291,7 +291,7 @@ def test_an_edit_outside_a_plug_in_repeats_its_runs(case, simulated, tmp_path, m
     (library := tmp_path / "library").mkdir()
     (library / "indirect.py").write_text("import outside")
     monkeypatch.syspath_prepend(library)
-    monkeypatch.setattr(plugins, "_inputs", {})
+    monkeypatch.setattr(plugins, "_adopted", {})
     prelude, copies = OUTSIDE[case]
     file = written(tmp_path, TWICE[0], f"for _ in range({copies}): {TWICE[0]}")
     prelude = f"from pathlib import Path\n{prelude}".replace("FILE", repr(str(library / "data.json")))
