@@ -28,7 +28,8 @@ _OTHER_INPUTS = "A worker finds other inputs"
 _SAME_INPUTS = (
     "the same modules, data files and environment variables here and on all workers, unchanged while the sweep runs. "
     "Workers load the plug-in themselves, with the environment and the working folder of Spark's start. So put the "
-    "values that vary into a parameter or a file beside the plug-in, or restart Python; then repeat the sweep"
+    "values that vary into a parameter or a file beside the plug-in, or restart Python. If the plug-in only writes "
+    'the file, name it directly in open(…, "a"). Then repeat the sweep'
 )
 
 
