@@ -84,7 +84,7 @@ def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tm
     late, hellos = estimate(sweep, "", warm=True).warnings
     assert (late[:16], hellos[:15]) == ("events[1] at 9 s", "hello_timeout_s")
     (path := tmp_path / "sweep.json").write_text(json.dumps(sweep.plain))
-    assert sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], dry_run=True)) == 0
+    assert sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], out=None, dry_run=True)) == 0
     assert capsys.readouterr().err.startswith(f"warning: {late[:-1]}\nwarning: {hellos[:-1]}\n")
     with pytest.raises(ScenarioError, match="--out"):
         sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], dry_run=False, out=None))

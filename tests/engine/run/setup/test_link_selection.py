@@ -285,7 +285,7 @@ def test_a_sweep_prints_the_link_selection_note_before_it_starts(tmp_path, capsy
     axes = [{"path": "protocol.name", "values": ["flooding", "psvr"]}]
     sweep = {"version": 1, "base": base, "axes": axes, "repetitions": 1, "method": "interpreted"}
     (path := tmp_path / "sweep.json").write_text(json.dumps(sweep))
-    assert sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], dry_run=True)) == 0
+    assert sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], out=None, dry_run=True)) == 0
     assert "link selection has set quality_in = 0.9" in capsys.readouterr().err
     with pytest.raises(ScenarioError, match="--out"):
         sweep_command.run(Namespace(file=str(path), examples=None, plugin=[], dry_run=False, out=None))
