@@ -55,6 +55,7 @@ from engine.sweeps.decision.answer import Decision
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 AxisIndex = Annotated[int, Query(description="the index of an axis in the sweep document")]
+Goal = Annotated[str | None, Query(max_length=8_000, description="JSON, as in a sweep document")]
 
 KNOWN = {"model": Job, "description": "The same sweep already exists on this server."}
 DOCUMENT = described(SweepDocument)
@@ -302,12 +303,7 @@ async def losses(server: Server, id: Id, axis: AxisIndex) -> Response:
 @router.get(
     "/{id}/decision", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(Decision)
 )
-async def decision(
-    server: Server,
-    id: Id,
-    caller: Sender,
-    goal: Annotated[str | None, Query(max_length=8_000, description="JSON, as in a sweep document")] = None,
-) -> Response:
+async def decision(server: Server, id: Id, caller: Sender, goal: Goal = None) -> Response:
     """The verdicts for a goal, by default the goal in `…/document`, from the runs finished so far. Nothing is stored."""
     if goal is None:
         goal = server.jobs.find(id).goal_of(caller)
@@ -356,11 +352,11 @@ async def rows_csv(server: Server, id: Id) -> Response:
 
 
 @router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
-async def rows_parquet(server: Server, id: Id, caller: Sender) -> Response:
-    """All finished runs in one Parquet file."""
-    return _download(
-        server, id, PARQUET, exports.export_rows, "parquet", server.jobs.find(id).goal_of(caller)
-    )
+async def rows_parquet(server: Server, id: Id, caller: Sender, goal: Goal = None) -> Response:
+    """All finished runs in one Parquet file, with a goal that is by default the goal in `…/document`."""
+    if goal is None:
+        goal = server.jobs.find(id).goal_of(caller)
+    return _download(server, id, PARQUET, exports.export_rows, "parquet", goal)
 
 
 @router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))

@@ -4,6 +4,7 @@ import json
 import shutil
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import quote
 
 import httpx2
 import pytest
@@ -174,6 +175,15 @@ def test_a_shared_sweep_finishes_despite_a_cancel_and_answers_each_owners_goal(t
             )
             (tmp_path / "rows.parquet").write_bytes(client.ask("GET", f"/{id}/rows.parquet").content)
             assert ringcast.read_sweep(tmp_path / "rows.parquet").document.get("goal") == goal
+        # A goal that the visitor has changed on the page replaces the stored one.
+        changed = client.ask("GET", f"/{id}/rows.parquet?goal={quote(json.dumps(MOST))}")
+        (tmp_path / "rows.parquet").write_bytes(changed.content)
+        assert ringcast.read_sweep(tmp_path / "rows.parquet").document["goal"] == MOST
+        assert client.ask("GET", f"/{id}/rows.parquet?goal=%7B").status_code == 422
+        # A goal that the sweep cannot answer does not make the rows unreadable.
+        wrong = quote(json.dumps(MOST | {"choose": ["radio.kind"], "maximise": "air_time_s"}))
+        (tmp_path / "rows.parquet").write_bytes(client.ask("GET", f"/{id}/rows.parquet?goal={wrong}").content)
+        assert len(ringcast.read_sweep(tmp_path / "rows.parquet").rows) == 6
 
 
 @pytest.mark.slow

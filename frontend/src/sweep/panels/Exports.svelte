@@ -4,7 +4,7 @@
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
   import Unreachable from '../../ui/Unreachable.svelte'
-  import { publicOrigin } from '../../wire/api'
+  import { part, publicOrigin } from '../../wire/api'
   import { sweepsApi } from '../api'
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'
@@ -15,11 +15,12 @@
   let open = $state(false)
   let isCopied = $state(false)
   const name = $derived(fileStem((result.job?.name ?? '').toLowerCase(), 'sweep'))
-  const files = [
-    ['rows.parquet', 'All runs, Parquet'],
-    ['rows.csv', 'All runs, CSV'],
-    ['summary.csv', 'Means and quantiles, CSV'],
-  ] as const
+  const goal = $derived(result.view?.goal ?? result.document?.goal)
+  const files = $derived([
+    ['rows.parquet', 'All runs, Parquet', goal ? `?goal=${part(JSON.stringify(goal))}` : ''],
+    ['rows.csv', 'All runs, CSV', ''],
+    ['summary.csv', 'Means and quantiles, CSV', ''],
+  ] as const)
   const shown = $derived(result.chart ?? result.picture)
   const { done, runs } = $derived(result.progress)
   const some = $derived(done > 0)
@@ -47,7 +48,6 @@
 
   /** Downloads the sweep document as JSON, with the goal that the page shows. */
   function plan(): void {
-    const goal = result.view?.goal ?? result.document?.goal
     const text = `${JSON.stringify({ ...result.document, goal }, null, 2)}\n`
     save(new Blob([text], { type: 'application/json' }), 'sweep.json')
   }
@@ -56,11 +56,11 @@
 <Popover label="Export" bind:open width={300} side="above" align="right" buttonClass="outline">
   {#snippet button()}<Icon name="down" />Export{/snippet}
   <div class="list">
-    {#each files as [file, title] (file)}
+    {#each files as [file, title, query] (file)}
       <a
         class={['entry', !some && 'mute']}
         aria-disabled={!some}
-        href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
+        href={some ? sweepsApi.file(result.id, `/${file}${query}`) : undefined}
         download="{name}{isPartial ? '-partial' : ''}-{file}"
         onclick={check}
       >
