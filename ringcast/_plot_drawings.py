@@ -123,7 +123,7 @@ class Means(Drawing):
         unit = axis.get_label_text().rpartition("(")[2].removesuffix(")")
         if earlier and {unit, self.unit} <= BYTES.keys():
             self.unit, self.factor = unit, BYTES[unit]
-        nudge = earlier / len(self.series) ** 2 % 5
+        nudge = (earlier / len(self.series) ** 2 + 4) % 9 - 4
         styles = islice(zip(cycle(COLOURS), cycle(MARKERS), cycle(DASHES)), earlier, None)
         limits = (0, 100) if self._is_share() else (-inf, inf)
         for k, (own, (colour, marker, dashes)) in enumerate(zip(self.series, styles, strict=False)):
@@ -132,6 +132,8 @@ class Means(Drawing):
             mean, low, high = np.where(np.isfinite(values), values, nan)
             low, high = np.clip((low, high), *limits)
             label = ", ".join(filter(None, (self.layout.label(own), self.label)))
+            if label and not any(self.at(other | own | x).n for other in self.layout.panels for x in self.xs):
+                label += " (no values)"
             errors = (mean - low, high - mean) if self.has_intervals else None
             style: dict[str, Any] = {"color": colour, "marker": marker, "markersize": 4.5, "capsize": 2}
             style |= {"linewidth": 1.2, "elinewidth": 0.8}
@@ -152,7 +154,7 @@ class Means(Drawing):
             if label:
                 self.handles[label] = drawn
             for point, place, value in zip(points, places, mean, strict=True):
-                self._annotate(panel, self.mark(point), place, value, k, (colour, marker))
+                self._annotate(panel, point, place, value, k, (colour, marker))
         title = _titled(self.layout.names.metric(self.metric), self.unit)
         if self.numbers:
             panel.set_ylabel(title, **PLAIN)
@@ -188,18 +190,22 @@ class Means(Drawing):
         )
 
     def _annotate(
-        self, panel: Axes, text: str, place: float, value: float, k: int, style: tuple[str, str]
+        self, panel: Axes, point: Digits, place: float, value: float, k: int, style: tuple[str, str]
     ) -> None:
-        """Write a mark beside a point. A point without a finite value gets a hollow marker at the edge."""
-        if not text:
+        """Write a mark beside a point. An infinite mean gets a hollow marker at the edge, and a missing mean none."""
+        if not (text := self.mark(point)):
             return
         xy, coordinates = (place, value), panel.transData
+        is_infinite = isnan(value) and (self.at(point).n or self.at(point).unhealed)
         if isnan(value):
-            xy = (place, 0.97 - 0.06 * k if self.numbers else 0.8)
+            if is_infinite:
+                xy = (place, 0.97 - 0.06 * k if self.numbers else 0.8)
+            else:
+                xy = (place, 0.06 * k if self.numbers else 0)
             coordinates = panel.get_xaxis_transform() if self.numbers else panel.get_yaxis_transform()
         if not self.numbers:
             xy = (xy[1], xy[0])
-        if isnan(value):
+        if is_infinite:
             panel.plot(*xy, style[1], color=style[0], fillstyle="none", markersize=4.5, transform=coordinates)
             self.notes["A hollow marker lies outside the scale, because it has no finite value."] = None
         panel.annotate(text, xy, (4, 2), coordinates, "offset points", color=style[0], fontsize="x-small")

@@ -132,6 +132,17 @@ def test_means_that_would_mislead_are_marked(results):
     assert any("look better than they are" in warning for warning in results.warnings)
 
 
+def test_a_series_without_values_has_no_marker_and_its_legend_says_so(stored):
+    figure = stored({"delivery_ratio": [None] * 4 + [0.9] * 4}).plot("delivery_ratio")
+    assert marks(figure) == ["0/2", "0/2"]
+    assert not any(line.get_fillstyle() == "none" for line in figure.axes[0].lines)
+    assert "hollow" not in figure.get_supxlabel()
+    assert [text.get_text() for text in figure.legends[0].get_texts()] == [
+        f"{LABELS[0]} (no values)",
+        LABELS[1],
+    ]
+
+
 def test_ticks_near_100_per_cent_show_their_whole_value(stored):
     results = stored({"delivery_ratio": [0.99997, 0.99997, 0.99998, 0.99998, *[0.99999] * 4]})
     for x, scale in (("loss", "yaxis"), ("protocol", "xaxis")):
