@@ -93,10 +93,15 @@ it('the axis and the headline name the reference, and negative values survive a 
   expect(spec.y).toMatchObject({ label: `${NAME.toLowerCase()} Source trees (%)`, log: false })
   expect(spec.means.map(({ value }) => value)).toEqual(['50.0', '-14.3', '0.0', '0.0'])
   expect(headline).toBe(
-    `${NAME} Source trees: PSVR goes from +50.0 % to −14.3 % as the number of subscribers grows from 1 to 10`,
+    `${NAME} Source trees: PSVR shows no clear trend (−14.3 % to +50.0 %) as the number of subscribers grows from 1 to 10`,
   )
   expect(details).toEqual(['At 1 of 2 points, the runs do not yet show a clear difference.'])
   expect(open).toBe(true)
+})
+
+it('the headline states a trend only if the intervals at its ends are apart', async () => {
+  const { headline } = await chart(TREES, [[14, 15, 16], [10, 10, 10], ...RUNS.slice(2)])
+  expect(headline).toContain('PSVR goes from +50.0 % to −14.3 % as the number of subscribers grows')
 })
 
 it('a single point has its interval in the headline', async () => {

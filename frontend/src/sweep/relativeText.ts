@@ -4,7 +4,7 @@ import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
 import { answer, where, type Answer } from './answer'
 import { numberAt, valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
-import { differenceText, mean, meanTexts } from './intervals'
+import { below, differenceText, mean, meanTexts } from './intervals'
 import { measureOf } from './measures'
 import { withReach } from './reach'
 import type { Comparison, Relative } from './relative'
@@ -96,7 +96,7 @@ function differences(cells: readonly Cell[], relative: Relative): string {
 
 /**
  * Gives the means of each value on the reference's axis, with the digits of a table of `all`. It gives a trend if only x
- * varies besides, and otherwise the range.
+ * varies besides and the intervals at its ends do not overlap, and otherwise the range.
  */
 function percentages(
   cells: readonly Cell[],
@@ -122,9 +122,11 @@ function percentages(
     lines.every((line) => line.length === x.values.length)
   function range(line: Cell[]): string {
     if (line.length === 1) return `is at ${text(line[0]!, true)}`
-    return isTrend
-      ? `goes from ${text(line[0]!)} to ${text(line.at(-1)!)}`
-      : `is between ${text(minBy(line, mean)!)} and ${text(maxBy(line, mean)!)}`
+    const [start, end] = [line[0]!, line.at(-1)!]
+    if (isTrend && (below(start, end) || below(end, start))) return `goes from ${text(start)} to ${text(end)}`
+    const [least, most] = [text(minBy(line, mean)!), text(maxBy(line, mean)!)]
+    if (least === most) return `stays at ${least}`
+    return isTrend ? `shows no clear trend (${least} to ${most})` : `is between ${least} and ${most}`
   }
   const [lowest, highest] = [minBy(cells, mean)!, maxBy(cells, mean)!]
   const [first, last] = [lines[0]![0]!, lines[0]!.at(-1)!]
