@@ -101,7 +101,7 @@ def _warnings(
         warnings.append(f"{len(errors)} of {len(samples)} trial runs failed: {errors[0].removesuffix('.')}.")
     if interpreted:
         warnings.append(
-            f"The sweep uses the slow interpreted engine, because {', '.join(interpreted)} cannot be compiled."
+            f"The runs of {', '.join(interpreted)} cannot be compiled, so they use the slow interpreted engine."
         )
     if sweep.repetitions == 1:
         warnings.append("With one seed per point there are no confidence intervals.")

@@ -42,7 +42,7 @@ import {
 import { candidates, editable, inProportion, proposal, withFirst } from './proposals'
 import { totalOf } from './stacks/families'
 import { RATE, withTimes } from './times'
-import { defaultTitle, FAILURE_QUESTION } from './title'
+import { defaultTitle, FAILURE_QUESTION, subjectOf } from './title'
 import { missingTraffic } from './traffic'
 
 const REPETITIONS = 60
@@ -152,7 +152,10 @@ export class Draft {
     this.failureAxis
       ? FAILURE_QUESTION
       : defaultTitle(
-          this.varied.map((path) => titleOfPath(path, this.fields).title),
+          this.varied.map((path) => {
+            const field = titleOfPath(path, this.fields)
+            return path === this.compare ? field.title : subjectOf(field)
+          }),
           this.compare !== null && this.varied.includes(this.compare)
             ? titleOfPath(this.compare, this.fields).title
             : null,
