@@ -1,7 +1,7 @@
 /** Tests that protocols keep their colours, and that the colours differ and are legible. */
 import { describe, expect, it } from 'vitest'
 import { protocolColors } from './protocolColors'
-import { luminance } from './theme'
+import { luminance, parseColor } from './theme'
 
 const BUILT_IN =
   `psvr psvr2 ringps shen single-tree source-trees flooding mpl token-ring hash sb sf brokers spine rb
@@ -27,6 +27,15 @@ describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {
     const names = [...BUILT_IN, 'gossip']
     const alone = names.flatMap((name) => protocolColors([name], theme))
     expect(protocolColors(names.toReversed(), theme).toReversed()).toEqual(alone)
+  })
+
+  it('a plug-in gives way to a rival with a similar colour', () => {
+    const [plugIn, ...rivals] = protocolColors(['rumour', 'flooding', 'shen'], theme)
+    expect(rivals).toEqual(protocolColors(['flooding', 'shen'], theme))
+    for (const rival of rivals) {
+      const gaps = parseColor(rival).map((part, i) => part - parseColor(plugIn!)[i]!)
+      expect(Math.hypot(...gaps)).toBeGreaterThan(60)
+    }
   })
 
   it('a second variant gets a colour that no built-in protocol has', () => {

@@ -51,19 +51,26 @@ function distance([a]: Pair, [b]: Pair): number {
   return Math.hypot(...parseColor(a).map((part, i) => part - other[i]!))
 }
 
+/** Colours that are closer than this in RGB are hard to tell apart. */
+const DISTINCT = 60
+
 /**
  * Returns the colours of protocols that are shown together, by their names such as `psvr2`. If a colour is taken, as by
- * an earlier variant of the same protocol, the spare colour that differs most from the others replaces it.
+ * an earlier variant of the same protocol, the spare colour that differs most from the others replaces it. So it does
+ * for a plug-in whose colour resembles a rival's, if that spare colour is distinct.
  */
 export function protocolColors(names: readonly string[], theme: ThemeName): string[] {
   const own = names.map(ownPair)
   const taken = new Set(own)
+  const nearest = (pair: Pair): number =>
+    Math.min(...[...taken].filter((used) => used !== pair).map((used) => distance(pair, used)))
   return own.map((pair, i) => {
-    if (own.indexOf(pair) < i) {
-      const free = SPARE.filter((spare) => !taken.has(spare))
-      const nearest = (spare: Pair): number => Math.min(...[...taken].map((used) => distance(spare, used)))
-      taken.add((pair = free.length ? maxBy(free, nearest)! : SPARE[i % SPARE.length]!))
-    }
+    const free = SPARE.filter((spare) => !taken.has(spare))
+    const best = maxBy(free, nearest)
+    if (own.indexOf(pair) < i) pair = best ?? SPARE[i % SPARE.length]!
+    else if (best && SPARE.includes(pair) && nearest(pair) < DISTINCT && nearest(best) >= DISTINCT)
+      pair = best
+    taken.add(pair)
     return pair[theme === 'dark' ? 1 : 0]
   })
 }
