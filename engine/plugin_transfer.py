@@ -89,12 +89,16 @@ def _used_part(path: str, text: str, pickled: Pickled, storage: Storage) -> str:
     return used_part(text, Used([f.__code__ for f in local], pickled.classes, variables, storage.constants))
 
 
-def unpack(plugin: Mapping[str, Any]) -> None:
-    """Register a plug-in that another process has packed. Raises ScenarioError."""
+def unpack(plugin: Mapping[str, Any], file: str = "") -> None:
+    """Register a plug-in that another process has packed. `file` replaces its `__file__`. Raises ScenarioError."""
     if "text" in plugin:
         loader = load.load_answer if plugin["is_answer"] else load.from_source
         specs = loader(
-            plugin["path"], plugin["text"], registry.BUILT_IN.values(), modules=plugin.get("modules", {})
+            plugin["path"],
+            plugin["text"],
+            registry.BUILT_IN.values(),
+            given={"__file__": file} if file else None,
+            modules=plugin.get("modules", {}),
         )
         specs = [spec for spec in specs if spec.name == plugin["name"]][-1:]
     else:

@@ -19,7 +19,6 @@ from engine.plugins.parts import own_functions
 from engine.registry import protocols
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
-from engine.sweeps.document import with_plugins
 from ringcast._axes import base_and_axes
 from ringcast._frames import is_table
 from ringcast._graphs import is_graph
@@ -29,6 +28,7 @@ from ringcast._plain import Converter, is_list
 from ringcast.inputs.files import read_file
 from ringcast.inputs.links import is_link, read_link
 lazy from engine.sweeps import Sweep, checks, load_sweep  # a single run does not need the sweeps
+lazy from engine.sweeps.document import with_plugins
 
 
 class Frame(Protocol):

@@ -4,6 +4,7 @@ import ast
 import builtins
 import re
 from collections.abc import Iterator
+from json import JSONDecodeError
 from traceback import walk_tb
 from types import FunctionType, MethodType, TracebackType
 from typing import Any
@@ -68,6 +69,8 @@ _REMEDIES: tuple[tuple[type[BaseException] | tuple[type[BaseException], ...], st
     (SystemExit, "A method ends with `return`. Put other code below `if __name__ == '__main__':`"),
     (EOFError, "Take input from a parameter, which is a class attribute such as `limit: int = 3`"),
     (ProtocolBug, "Change this line; docs/your-own-protocol.md says what methods may do"),
+    (JSONDecodeError, "Correct the JSON file or text that this line reads"),
+    (FileNotFoundError, 'Check the path. A file beside the plug-in is Path(__file__).with_name("NAME")'),
     ((KeyError, IndexError, ValueError, StopIteration),
      "Test first whether the entry exists. A container may be empty, as self.neighbours is during the first seconds"),
     (ZeroDivisionError, "Test for 0 first, or divide by max(1, x)"),

@@ -158,7 +158,12 @@ class Folder(Importer):
 
     def execute(self, module: ModuleType, path: str, text: str) -> None:
         """Run a source so that `print` shows nodes by name and, if requested, so that loops count their iterations."""
-        vars(module).update(self._globals, __file__=path)
+        # A given `__file__` says where the plug-in looks for its data files.
+        home = Path(str(self._globals.get("__file__", self._path))).parent
+        vars(module).update(
+            self._globals,
+            __file__=str(home / Path(path).relative_to(self._folder)) if home != self._folder else path,
+        )
         sys.modules[module.__name__] = module
         remember_source(path, text)
         source = node_names.naming(ast.parse(text, path))

@@ -49,6 +49,7 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
     """Execute a stored plug-in, and register it while the `with` block runs. Raises: ScenarioError
 
     Afterwards, a protocol of the same name is registered again, and `inspect` finds its source as before.
+    Data files are not stored, so the stored code looks for them beside the file of that protocol.
     """
     name, replaced_protocol = entry["name"], registry.protocols().get(entry["name"])
     if "text" in entry:  # a path that no real file has, so that `inspect` keeps finding the stored text
@@ -56,7 +57,8 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
     # Unpacking a pickle puts its sources into `linecache`, so set aside what is cached under the same paths.
     saved_lines = {path: linecache.cache.pop(path, None) for path in entry.get("sources", ())}
     try:
-        _unpack(entry)
+        origin = replaced_protocol.origin if replaced_protocol else None
+        _unpack(entry, origin.path if origin and origin.text and "__file__" in text_of(entry) else "")
         yield
     finally:
         if replaced_protocol is None:
@@ -69,16 +71,19 @@ def loaded(entry: Mapping[str, Any]) -> Iterator[None]:
                 linecache.cache[path] = cached
 
 
-def _unpack(entry: Mapping[str, Any]) -> None:
+def _unpack(entry: Mapping[str, Any], file: str) -> None:
     """Register a stored plug-in. Raises: ScenarioError if it fails, or if its hash is not the hash in the sweep."""
     try:
-        plugin_transfer.unpack(entry)
+        plugin_transfer.unpack(entry, file)
     except Exception as error:  # a pickle can raise any error
         if isinstance(error, ScenarioError) and error.path == "plugins":  # it has its own remedy
             raise
         is_other_code = isinstance(error, ScenarioError) and error.path == "protocol"
         why = "its hash differs from the hash in the sweep" if is_other_code else str(error)
-        allowed = f"an unedited {SOURCES_FILE}, and the same versions of the modules that the plug-in imports"
+        allowed = (
+            f"an unedited {SOURCES_FILE}, and the same modules and data files as in the sweep. These are not stored: "
+            "register a file of this protocol that has the data files beside it"
+        )
         raise ScenarioError(
             "plugins", entry["name"], allowed, f"the stored plug-in cannot be loaded: {why}"
         ) from error

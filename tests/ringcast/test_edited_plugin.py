@@ -9,7 +9,7 @@ import pytest
 
 import ringcast
 from engine.registry import digest_of
-from engine.sweeps import Folder
+from engine.sweeps import Folder, sources
 from ringcast._documents import read_sweep_document
 from ringcast._runs import repeat
 from spark_batch.executor import plugins
@@ -204,3 +204,20 @@ def test_the_returned_protocol_keeps_its_code_and_its_name_still_follows_the_fil
     file = Path("own/mine.py")
     file.write_text(file.read_text().replace('"steps", 1', '"steps", 2'))
     assert [steps(ringcast.run(GRID, protocol=x)) for x in ("mine", spec, "mine")] == [2, 1, 2]
+
+
+def test_a_stored_version_finds_its_data_beside_the_registered_file(reading):
+    Path("own/table.py").write_text(f"import pathlib\n{BESIDE}\nN = int(FILE.read_text())")
+    reading("import table", "table.N")
+    (entry,) = json.loads(sources.pack(swept()))
+    reading("import table", "table.N + 5")
+    with sources.loaded(entry):
+        assert steps(repeat(GRID | {"protocol": "mine"})) == 1
+    assert steps() == 6
+
+
+def test_a_broken_data_file_gets_its_own_advice(reading):
+    reading(f"import json\n{BESIDE}\nN = json.loads(FILE.read_text())", "N")
+    Path("own/n.txt").write_text("{")
+    with pytest.raises(ringcast.ScenarioError, match="Correct the JSON file"):
+        steps()
