@@ -19,6 +19,8 @@ from backend.jobs.results import RUNS, finished_chunks, rows_if_grown
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, sources
 from engine.sweeps.columns import axis_columns
+from engine.sweeps.goal_checks import check_recorded
+from engine.sweeps.metrics import is_removed
 from engine.sweeps.problems import unfinished
 from engine.sweeps.public import public_sweep
 from engine.sweeps.rows import row_columns
@@ -45,7 +47,10 @@ def export_rows(root: Path, id: str, form: str, own_goal: str | None = None) -> 
         return parquet.as_csv(
             tables, columns, _notes(folder, folder.format.warning_column, unfinished(sweep, finished))
         )
-    document = public_sweep(replace(sweep, goal=folders.goal_of(root, id, own_goal)).with_goal)
+    if (goal := folders.goal_of(root, id, own_goal)) is not None and own_goal:
+        # The file's readers expect a column for each metric of its goal, unless that metric has been removed.
+        check_recorded(sweep, {path: name for path, name in goal.metrics.items() if not is_removed(name)})
+    document = public_sweep(replace(sweep, goal=goal).with_goal)
     plugins = list(parse_sources(sources.read(folder), sweep).values())
     return parquet.as_parquet(
         tables,

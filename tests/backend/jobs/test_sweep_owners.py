@@ -179,9 +179,10 @@ def test_a_shared_sweep_finishes_despite_a_cancel_and_answers_each_owners_goal(t
         changed = client.ask("GET", f"/{id}/rows.parquet?goal={quote(json.dumps(MOST))}")
         (tmp_path / "rows.parquet").write_bytes(changed.content)
         assert ringcast.read_sweep(tmp_path / "rows.parquet").document["goal"] == MOST
-        assert client.ask("GET", f"/{id}/rows.parquet?goal=%7B").status_code == 422
+        for wrong in ("{", json.dumps(MOST | {"maximise": "nonsense"})):
+            assert client.ask("GET", f"/{id}/rows.parquet?goal={quote(wrong)}").status_code == 422
         # A goal that the sweep cannot answer does not make the rows unreadable.
-        wrong = quote(json.dumps(MOST | {"choose": ["radio.kind"], "maximise": "air_time_s"}))
+        wrong = quote(json.dumps(MOST | {"choose": ["radio.kind"]}))
         (tmp_path / "rows.parquet").write_bytes(client.ask("GET", f"/{id}/rows.parquet?goal={wrong}").content)
         assert len(ringcast.read_sweep(tmp_path / "rows.parquet").rows) == 6
 

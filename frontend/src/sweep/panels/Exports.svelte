@@ -15,9 +15,9 @@
   let open = $state(false)
   let isCopied = $state(false)
   const name = $derived(fileStem((result.job?.name ?? '').toLowerCase(), 'sweep'))
-  const goal = $derived(result.view?.goal ?? result.document?.goal)
+  const changedGoal = $derived(result.view?.goal)
   const files = $derived([
-    ['rows.parquet', 'All runs, Parquet', goal ? `?goal=${part(JSON.stringify(goal))}` : ''],
+    ['rows.parquet', 'All runs, Parquet', changedGoal ? `?goal=${part(JSON.stringify(changedGoal))}` : ''],
     ['rows.csv', 'All runs, CSV', ''],
     ['summary.csv', 'Means and quantiles, CSV', ''],
   ] as const)
@@ -48,6 +48,7 @@
 
   /** Downloads the sweep document as JSON, with the goal that the page shows. */
   function plan(): void {
+    const goal = changedGoal ?? result.document?.goal
     const text = `${JSON.stringify({ ...result.document, goal }, null, 2)}\n`
     save(new Blob([text], { type: 'application/json' }), 'sweep.json')
   }
