@@ -93,7 +93,7 @@ it('the axis and the headline name the reference, and negative values survive a 
   expect(spec.y).toMatchObject({ label: `${NAME.toLowerCase()} Source trees (%)`, log: false })
   expect(spec.means.map(({ value }) => value)).toEqual(['50.0', '-14.3', '0.0', '0.0'])
   expect(headline).toBe(
-    `${NAME} Source trees: PSVR shows no clear trend (−14.3 % to +50.0 %) as the number of subscribers grows from 1 to 10`,
+    `${NAME} Source trees: PSVR has no clear trend (between −14.3 % and +50.0 %) as the number of subscribers grows from 1 to 10`,
   )
   expect(details).toEqual(['At 1 of 2 points, the runs do not yet show a clear difference.'])
   expect(open).toBe(true)

@@ -126,7 +126,8 @@ function percentages(
     if (isTrend && (below(start, end) || below(end, start))) return `goes from ${text(start)} to ${text(end)}`
     const [least, most] = [text(minBy(line, mean)!), text(maxBy(line, mean)!)]
     if (least === most) return `stays at ${least}`
-    return isTrend ? `shows no clear trend (${least} to ${most})` : `is between ${least} and ${most}`
+    const span = `between ${least} and ${most}`
+    return isTrend ? `has no clear trend (${span})` : `is ${span}`
   }
   const [lowest, highest] = [minBy(cells, mean)!, maxBy(cells, mean)!]
   const [first, last] = [lines[0]![0]!, lines[0]!.at(-1)!]
