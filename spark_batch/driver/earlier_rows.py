@@ -4,9 +4,9 @@
 """
 
 from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
-from functools import lru_cache
-from itertools import filterfalse
+from functools import cache, lru_cache
 
 import numpy as np
 import pyarrow as pa
@@ -22,10 +22,14 @@ from engine.sweeps.reuse import NEEDED, Columns, Reuse, best_rows
 from engine.sweeps.rows import row_columns
 from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
 
+_JOINED_ROWS = 2_000
+"""The rows that remain of small files are joined into files of about this size."""
+
 
 def _needed(table: pa.Table) -> Columns:
     """Return the columns that `Reuse` reads. Those that an earlier format lacks are null."""
-    return {x: table[x].to_pylist() if x in table.column_names else [None] * len(table) for x in NEEDED}
+    stored = table.column_names
+    return {x: table[x].to_pylist() if x in stored else [None] * len(table) for x in NEEDED}
 
 
 def one_row_each(table: pa.Table, settled: int = 0) -> pa.Table:
@@ -51,14 +55,20 @@ def renumbered(table: pa.Table, reuse: Reuse) -> pa.Table:
     return pa.Table.from_arrays(list(map(column, schema)), schema=schema)
 
 
-def _decode(data: bytes, reuse: Reuse) -> pa.Table | None:
-    """Return the rows in a Parquet file of an earlier sweep, or None if the file is damaged."""
-    if matches_checksum(data) is False:
+def _decode(data: bytes, schema: pa.Schema, columns: Sequence[str] | None = None) -> pa.Table | None:
+    """Return the rows in a Parquet file of an earlier sweep, or None if the file is damaged.
+
+    With `columns`, the others may be left out.
+    """
+    if (is_intact := matches_checksum(data)) is False:
         return None
     try:
-        table = pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
+        file = pq.ParquetFile(pa.BufferReader(data))
+        if is_intact and file.schema_arrow.equals(schema):
+            return file.read(columns and list(columns), use_threads=False).replace_schema_metadata()
+        table = file.read(use_threads=False)
         table.validate(full=True)
-        return table.cast(arrow_schema(reuse.earlier))
+        return table.cast(schema)
     except OSError, ValueError, pa.ArrowException:
         return None
 
@@ -77,12 +87,13 @@ class EarlierRows:
         self.damaged: list[str] = []
         self.has_other_values = False
         """Whether a chunk has a row that is unusable only because of its automatic area or times."""
+        self._schema = cache(lambda reuse: arrow_schema(reuse.earlier))
         # Consecutive chunks mostly take their rows from the same few files.
         self._rows_of = lru_cache(8)(lambda name: renumbered(self._read(name), self._reuses[name]))
         runs, succeeded = [np.empty(0, np.int64)], [np.empty(0, np.int64)]
         for name, data, reuse in extension.read_earlier(folder, sweep, names):
             poll()
-            if (table := _decode(data, reuse)) is None:
+            if (table := _decode(data, self._schema(reuse), NEEDED)) is None:
                 self.damaged.append(name)
                 continue
             indices, places = reuse.places(columns := _needed(table))
@@ -139,15 +150,29 @@ class EarlierRows:
         return one_row_each(table)
 
     def _read(self, name: str) -> pa.Table:
-        if (table := _decode(self._folder.read(name), self._reuses[name])) is None:
+        if (table := _decode(self._folder.read(name), self._schema(self._reuses[name]))) is None:
             raise DamagedFile(str(self._folder), name)
         return table
 
     def drop_copies(self, check_ownership: Callable[[], None]) -> None:
         """Delete the earlier rows that the chunks contain with all their metrics. All chunks must be finished."""
         backwards = {x: Reuse(self._sweep, x.earlier) for x in set(self._reuses.values())}
-        for name in filterfalse(extension.is_borrowed, self._reuses):
+        # By subfolder and origin: the files that have copies, and their other rows.
+        waiting = defaultdict[tuple[str, str], dict[str, pa.Table]](dict)
+
+        def replace(place: tuple[str, str]) -> None:
+            rests = waiting.pop(place)
+            data = to_parquet(pa.concat_tables(rests.values()).combine_chunks(), place[1])
+            check_ownership()
+            self._folder.write(f"{place[0]}/{checksum(data)}.parquet", data)
+            for name in rests:
+                check_ownership()
+                self._folder.remove(name)
+
+        for _, _, name in self._files:
             reuse = self._reuses[name]
+            if extension.is_borrowed(name):
+                continue
             if reuse.earlier.method not in ("auto", self._sweep.method):
                 continue  # the chunks may have the rows of the other engine, which that version cannot use
             table = self._read(name)
@@ -156,9 +181,15 @@ class EarlierRows:
             copies = {k for k, point in zip(indices, points, strict=True) if backwards[reuse].points(point)}
             if not copies:
                 continue
-            check_ownership()
-            if rest := [k for k in range(len(table)) if k not in copies]:
-                data = to_parquet(table.take(rest), stored_origin(self._folder.read(name)) or "")
-                self._folder.write(f"{name.rpartition('/')[0]}/{checksum(data)}.parquet", data)
-            self._folder.remove(name)
+            rest = [k for k in range(len(table)) if k not in copies]
+            if not rest:
+                check_ownership()
+                self._folder.remove(name)
+                continue
+            place = name.rpartition("/")[0], stored_origin(self._folder.read(name)) or ""
+            waiting[place][name] = table.take(rest)
+            if sum(map(len, waiting[place].values())) >= _JOINED_ROWS:
+                replace(place)
+        for place in list(waiting):
+            replace(place)
         extension.remove_borrowed(self._folder)

@@ -15,7 +15,7 @@ from engine import registry
 from engine.core.errors import ScenarioError
 from engine.protocols import spine
 from engine.registry import register
-from engine.sweeps import Folder, extension, load_sweep
+from engine.sweeps import Folder, Plan, extension, load_sweep
 from engine.sweeps.reuse import Reuse
 from engine.sweeps.rows import Rows
 from spark_batch.commands import sweep as sweep_command
@@ -98,6 +98,15 @@ def test_a_changed_sweep_simulates_only_its_new_runs_and_can_go_back(case, simul
     simulated.clear()
     play(Folder(tmp_path), first)
     assert (simulated, support.rows(Folder(tmp_path))) == ([], expected[0])
+
+
+def test_the_rows_that_small_chunks_set_aside_share_a_file(simulated, tmp_path, monkeypatch):  # noqa: F811
+    monkeypatch.setattr("spark_batch.driver.job.plan_for", lambda of, *_: Plan.of(of.runs, 2, 2, 1))
+    play(Folder(tmp_path), first := sweep(2))
+    assert len(list(Folder(tmp_path).chunks())) == 2
+    play(Folder(tmp_path), sweep(1))
+    assert (len(extension.stored_files(Folder(tmp_path))), earlier_rows(tmp_path)) == (1, 2)
+    assert ringcast.read_sweep(tmp_path, version=1)._table.to_pylist() == support.plain_loop(first)
 
 
 def test_rows_without_their_metrics_of_healing_equal_those_of_unjudged_runs(simulated, tmp_path):  # noqa: F811
