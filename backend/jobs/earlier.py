@@ -10,6 +10,7 @@ points follow from the document, and the standings by metric from the other stan
 
 import json
 import re
+from array import array
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import lru_cache
@@ -48,16 +49,18 @@ MAX_COMPUTED_RUNS = 1_000_000
 def read_table(source: Source, columns: Sequence[str]) -> pa.Table:
     """Read these columns of a chunk, filling in the columns and default metrics that an old chunk lacks."""
     import pyarrow as pa
-    import pyarrow.parquet as pq
 
-    file = pq.ParquetFile(source)
+    from backend.jobs.parquet import file_of
+
+    file = file_of(source)
     names = _current_names(file.schema_arrow.names, columns)
     needed = {*columns, *(PARTS if TOTAL in columns else ())}
-    table = file.read(columns=[stored for stored, name in names.items() if name in needed])
+    table = file.read([stored for stored, name in names.items() if name in needed], use_threads=False)
     table = _with_total_column(table.rename_columns([names[stored] for stored in table.column_names]))
     for name in set(columns) - set(table.column_names):
-        value = UNRECORDED_ENGINE if name == "engine" else None
-        table = table.append_column(name, pa.repeat(value, table.num_rows))
+        # `repeat` imports pandas, which takes longer than reading a small sweep.
+        column = pa.repeat(UNRECORDED_ENGINE, len(table)) if name == "engine" else pa.nulls(len(table))
+        table = table.append_column(name, column)
     return table.select(list(columns))
 
 
@@ -65,9 +68,12 @@ def read_columns(
     source: Source, columns: Sequence[str], indices: Sequence[int] | None = None
 ) -> dict[str, list[Any]]:
     """Read these columns of a chunk as lists; with `indices`, only those rows. Raises OSError."""
+    import pyarrow as pa
+
     table = read_table(source, columns)
-    if indices is not None:
-        table = table.take(list(indices))
+    if indices is not None:  # a list would make Arrow import pandas
+        buffers: list[Any] = [None, pa.py_buffer(array("q", indices))]
+        table = table.take(pa.Array.from_buffers(pa.int64(), len(indices), buffers))
     return {name: table.column(name).to_pylist() for name in columns}
 
 

@@ -26,7 +26,12 @@ GROUP_ROWS = 100_000
 """The size of a row group in an export."""
 
 
-Source: TypeAlias = Path | pa.BufferReader
+Source: TypeAlias = Path | pa.BufferReader | pq.ParquetFile
+
+
+def file_of(source: Source) -> pq.ParquetFile:
+    """Open a Parquet file, unless it is open. For a small chunk, that takes as long as reading a few columns."""
+    return source if isinstance(source, pq.ParquetFile) else pq.ParquetFile(source, pre_buffer=False)
 
 
 @contextmanager
@@ -39,16 +44,17 @@ def opened(folder: Folder, name: str, data: bytes) -> Iterator[pa.BufferReader]:
         yield source
 
 
-def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
-    """Return a reader for a chunk, after checking that it is intact and holds the runs that the plan assigns to it.
+def chunk(folder: Folder, plan: Plan | None, number: int) -> pq.ParquetFile:
+    """Return the open file of a chunk, after checking that it is intact and holds the runs that the plan assigns to it.
 
     Raises DamagedFile, FileNotFoundError.
     """
     with opened(folder, chunk_name(number), folder.read_chunk(number)) as source:
-        runs = pq.ParquetFile(source).read(columns=["run"])["run"].to_pylist()
+        file = file_of(source)
+        runs = file.read(columns=["run"], use_threads=False)["run"].to_pylist()
     if plan is not None:
         folder.check_runs(plan, number, runs)
-    return source
+    return file
 
 
 def earlier_reader(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
@@ -60,7 +66,7 @@ def earlier_reader(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
 
 def rows(path: Source) -> Iterator[dict[str, Any]]:
     """All rows of a file."""
-    for batch in pq.ParquetFile(path).iter_batches():
+    for batch in file_of(path).iter_batches():
         yield from batch.to_pylist()
 
 

@@ -21,6 +21,18 @@ def contents(folder):
 
 
 @pytest.mark.slow
+def test_the_first_chart_does_not_wait_for_pandas():
+    code = f"""import pathlib, sys
+from backend.jobs import decisions, folders, results
+place = pathlib.Path({str(RELEASED)!r}), "goal-sweep"
+assert decisions.decision(*place, None).is_final
+assert results.dots(*place, folders.sweep_of(*place).metrics[0], 100).run
+assert results.row_of(*place, 0)["run"] == 0
+assert "pandas" not in sys.modules"""
+    subprocess.run([sys.executable, "-c", code], check=True, cwd=HERE.parent.parent)
+
+
+@pytest.mark.slow
 def test_a_folder_is_shown_unchanged_and_a_reload_shows_what_it_holds_then(tmp_path):
     folder, temporary = shutil.copytree(RELEASED / "goal-sweep", tmp_path / "out"), tmp_path / "tmp"
     temporary.mkdir()
