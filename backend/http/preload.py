@@ -5,10 +5,12 @@ import os
 import signal
 from importlib import import_module
 
-from backend import examples
-from backend.http import session_program
-from engine.interpreted.loop_fusion import fuse
-from engine.registry import BUILT_IN
+gc.disable()  # loading makes little garbage, and looking for it would take a fifth of the time
+
+from backend import examples  # noqa: E402
+from backend.http import session_program  # noqa: E402
+from engine.interpreted.loop_fusion import fuse  # noqa: E402
+from engine.registry import BUILT_IN  # noqa: E402
 
 __all__ = ["session_program"]
 
@@ -28,3 +30,4 @@ for layer in BUILT_IN[examples.scenario(examples.ORDER[0])["protocol"]["name"]].
 gc.set_threshold(50_000, 2, 2)  # less often than usual, but old replays must not pile up
 gc.collect()
 gc.freeze()  # the garbage collector would touch, and thereby copy, the shared memory
+gc.enable()
