@@ -157,6 +157,14 @@ class _Values(Description):
         self.functions, self._folder = list[FunctionType](), folder
 
     def of(self, value: Any) -> Iterator[str]:
+        try:
+            return iter(list(self._lines(value)))
+        except (
+            Exception
+        ):  # a plug-in may hold an object that fails when it is looked at, such as a dead proxy
+            return iter([type(value).__name__])
+
+    def _lines(self, value: Any) -> Iterator[str]:
         if value is os.environ or isinstance(value, IOBase):
             return iter(["of this process"])
         if hasattr(type(value), "to_csv"):  # the `repr` of a DataFrame depends on the display
