@@ -357,8 +357,11 @@ def test_sweep_responses_conform_to_the_openapi_description(finished: tuple[Serv
     for path, methods in spec["paths"].items():
         if path.startswith("/api/sweeps") and "get" in methods:
             address = path.format(id=id, run=2)
-            response = server.http.get(address, params={"metric": "all_transmissions"})
-            assert response.status_code == 200, address
+            response = server.http.get(address, params={"metric": "all_transmissions", "axis": 0, "at": 0})
+            if path.endswith("/losses"):  # only a failure sweep measures the counts that it needs
+                assert response.json()["error"]["message"] == "not measured in this sweep"
+                continue
+            assert response.status_code == 200, (address, response.text)
             content = methods["get"]["responses"]["200"]["content"]
             assert response.headers["Content-Type"].split(";")[0] in content, address
             if "application/json" in content:
