@@ -5,9 +5,9 @@ Each metric takes 8 bytes for each run of the sweep, and the workers limit the t
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import numpy as np
+from numpy.typing import NDArray
 
 from backend.jobs import folders
 from backend.jobs.results import check_measured, finished_rows
@@ -17,9 +17,6 @@ from engine.sweeps import Folder, Sweep
 from engine.sweeps.failure_losses import COUNTS, failure_maps
 from engine.sweeps.metrics import declaration
 from engine.sweeps.relative import relative_to
-
-if TYPE_CHECKING:  # the standalone HTML file lacks this module
-    from numpy.typing import NDArray
 
 MOST_LOSSES = 50_000
 """The largest number of points in the failure maps of one sweep. Each takes about 150 bytes of the response."""

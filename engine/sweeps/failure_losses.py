@@ -12,9 +12,10 @@ its paired interval excludes zero after Bonferroni's correction for the number o
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from math import sqrt
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from engine.core.errors import ScenarioError
 from engine.radios.registry import load_radio
@@ -23,9 +24,6 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.relative import ROUNDING
 from engine.sweeps.statistics import interval
 from engine.sweeps.student_t import critical_t
-
-if TYPE_CHECKING:  # the standalone HTML file lacks this module
-    from numpy.typing import NDArray
 
 COUNTS = ("expected", "delivered", "cut_off")
 NOTABLE = 0.05

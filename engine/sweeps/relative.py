@@ -8,15 +8,13 @@ its confidence interval includes 0. A mean of the ratios B/A would favour the re
 """
 
 from math import prod
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.statistics import distribution, interval
-
-if TYPE_CHECKING:  # the standalone HTML file lacks this module
-    from numpy.typing import NDArray
 
 ROUNDING = 1e-9
 """Values that differ by at most this share are equal."""
