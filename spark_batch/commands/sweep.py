@@ -65,7 +65,10 @@ def run(args: Namespace) -> int:
     remedy = (
         f'"{{}}" among the values of the axis {path}' if path else '{{"name": "{}"}} as the protocol of base'
     )
-    check_used(args.plugin, sweep.needed_names, remedy)
+    try:
+        check_used(args.plugin, sweep.needed_names, remedy)
+    except ScenarioError as unused:  # a study may pass all its plug-ins to each of its sweeps
+        sys.stderr.write(f"warning: {unused}\n")
     if note:
         sys.stderr.write(f"warning: {note}\n")
     if (folder := open_folder(args.out) if args.out else None) is not None:

@@ -49,7 +49,9 @@ MINE = {"name": "my-flood"}
         ({}, [{"path": "compare", "values": [[], [{"protocol": {"name": "My Flood"}}]]}], True),
     ],
 )
-def test_a_sweep_records_each_plugin_that_it_names_and_refuses_any_other(fields, axes, is_used, tmp_path):
+def test_a_sweep_records_each_plugin_that_it_names_and_warns_of_any_other(
+    fields, axes, is_used, tmp_path, capsys
+):
     document = {"version": 1, "base": GRID | {"protocol": {"name": "flooding"}} | fields, "axes": axes}
     (file := tmp_path / "sweep.json").write_text(json.dumps(document))
     if is_used:
@@ -57,9 +59,8 @@ def test_a_sweep_records_each_plugin_that_it_names_and_refuses_any_other(fields,
             load_sweep(document)
     ringcast.register(plugin := written(tmp_path))
     assert list(load_sweep(document).plugins) == ["my-flood"] * is_used
-    # The command asks for its folder after it has accepted the plug-in.
-    with pytest.raises(ringcast.ScenarioError, match="--out" if is_used else "would ignore"):
-        sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin], dry_run=False, out=None))
+    sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin], dry_run=True, out=None))
+    assert ("would ignore" in capsys.readouterr().err) != is_used
 
 
 @pytest.mark.parametrize(
@@ -69,12 +70,12 @@ def test_a_sweep_records_each_plugin_that_it_names_and_refuses_any_other(fields,
         ([{"path": "protocol", "values": [{"name": "shen"}]}], "values of the axis protocol;"),
     ],
 )
-def test_a_sweep_advises_the_place_that_decides_its_protocol(axes, remedy, tmp_path):
+def test_a_sweep_advises_the_place_that_decides_its_protocol(axes, remedy, tmp_path, capsys):
     document = {"version": 1, "base": GRID | {"protocol": {"name": "flooding"}}, "axes": axes}
     (file := tmp_path / "sweep.json").write_text(json.dumps(document))
     ringcast.register(plugin := written(tmp_path))
-    with pytest.raises(ringcast.ScenarioError, match=remedy):
-        sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin]))
+    sweep_command.run(Namespace(file=str(file), examples=None, plugin=[plugin], dry_run=True, out=None))
+    assert remedy in capsys.readouterr().err
 
 
 def test_a_plugin_is_used_if_the_chosen_plugin_imports_it(tmp_path):
