@@ -65,11 +65,7 @@ def follow_values(specs: Iterable[ProtocolSpec]) -> bool:
                 has_changed = True
             continue
         has_changed |= inputs.record(spec).digest != before.digest
-        if (
-            spec.objects
-            and (now := load.from_object(spec.objects.cls)).name == spec.name
-            and now.origin != origin
-        ):
+        if (now := load.with_present_values(spec)).name == spec.name and now.origin != origin:
             registry.add([now])
             has_changed = True
     return has_changed

@@ -149,6 +149,11 @@ def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict
     return protocols
 
 
+def with_present_values(spec: ProtocolSpec) -> ProtocolSpec:
+    """Declare a class without a file again, because its hash covers its values. Return any other protocol as it is."""
+    return from_object(spec.objects.cls) if spec.objects else spec
+
+
 def from_object(spec: ProtocolSpec | type[Protocol]) -> ProtocolSpec:
     """Check a `ProtocolSpec` or class that Python code registers, and return it with its origin. Raises PluginError."""
     if not isinstance(spec, ProtocolSpec):

@@ -3,6 +3,7 @@
 import importlib
 import inspect
 import re
+from dataclasses import replace
 
 import pytest
 
@@ -62,5 +63,6 @@ def test_a_copy_of_a_built_in_protocol_differs_only_in_name_and_gives_the_same_r
 def test_a_plug_in_can_be_copied_only_if_it_was_loaded_from_a_file(tmp_path):
     (spec,) = register(written(tmp_path))
     assert '"my-my-flood"' in copy_of(spec).text
+    assert '"my-my-flood"' in copy_of(register(spec)[0]).text
     with pytest.raises(ScenarioError, match="cannot be copied"):
-        copy_of(register(spec)[0])
+        copy_of(register(replace(spec))[0])  # an object that no file has returned
