@@ -278,16 +278,17 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   /**
    * Returns what a click at a point selects. The symbol of a node comes first, then a message, then what is nearby.
    * Unless the run is paused, a link also comes before a message, so that passing messages do not prevent a click on the
-   * link.
+   * link. A finger cannot aim between a link and its message, so it gets the message only with a second tap.
    */
   pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
-    const { flights, world } = this
+    const { flights, world, focus } = this
     const hit = this.pick(at.x, at.y, via)
     const message = this.sprites.at(at.x, at.y, via === 'touch' ? 16 : 10)
     if (message < 0 || !flights || !world) return hit
     const onSymbol = (spot: Spot): boolean => apart(spot, at) <= spot.r
     if (hit && 'node' in hit && this.spots().some(onSymbol)) return hit
-    if (this.playing && this.pick(at.x, at.y, 'mouse')) return hit
+    const isSelected = hit && ('node' in hit ? hit.node === focus.node : hit.link === focus.link)
+    if (hit && (this.playing || (via === 'touch' && (!isSelected || focus.message >= 0)))) return hit
     const link = linkBetween(world, flights.from[message]!, flights.to[message]!)
     return link < 0 ? { node: flights.to[message]!, message } : { link, message }
   }

@@ -92,6 +92,21 @@ it('draws one ripple without air time, and lets each copy be selected and delaye
   expect(drawnAt(2.5)).toMatchObject({ ripples: [], arrowheads: 1 })
 })
 
+it('gives a tap to the link under a message, and the next tap to the message', () => {
+  const { view, drawnAt } = withCopies({ ...AIR, has_air_time: false })
+  drawnAt(1.5)
+  const { x, y } = view.messages().find(({ slot }) => slot === 0)!
+  // The link is level, and a finger misses its line by some pixels.
+  const taps = [0, 12, -12].map((dy) => {
+    const hit = view.pointedAt({ x, y: y + dy }, 'touch')
+    view.select(hit)
+    return hit
+  })
+  expect(taps).toEqual([{ link: 0 }, { link: 0, message: 0 }, { link: 0 }])
+  view.setPlaying(true)
+  expect(view.pointedAt({ x, y: y + 12 }, 'touch')).toEqual({ link: 0 })
+})
+
 it('draws the frames of another publication and of a control message around their senders', () => {
   const { flights, drawnAt } = mapOf(WORLD, [AIR, other(frame(3, 1.2))])
   for (const to of [0, 3]) pushFlight(flights, 1, 1, 1, to, -1, -1, -1, 1)
