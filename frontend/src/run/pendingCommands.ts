@@ -4,7 +4,8 @@ import { unconfirmed } from '../wire/recovery'
 
 export type Outcome = { ok: true; index: number } | { ok: false; problem: Problem }
 
-const disconnected: Problem = {
+/** The answer to a command that could not be sent. */
+export const disconnected: Problem = {
   path: '',
   value: '',
   allowed: '',

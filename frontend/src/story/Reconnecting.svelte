@@ -1,8 +1,11 @@
-<!-- Says that the connection is lost or refused, with the reason and the time of the next try. -->
+<!-- Says that the connection is lost or refused, with the reason, the next try and the latest refused action. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { capitalise } from '../util/format'
+  import { disconnected } from '../run/pendingCommands'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { notices } from '../state/notices.svelte'
   import Note from './Note.svelte'
 
   let now = $state(Date.now())
@@ -15,10 +18,19 @@
     return () => clearInterval(timer)
   })
   const left = $derived(waiting ? Math.max(0, Math.ceil((waiting.at - now) / 1000)) : 0)
+
+  /** This note hides all notices. It therefore shows the refusals itself, and they end with the outage. */
+  const refusals = $derived(notices.list.filter(({ problem }) => problem === disconnected))
+  let wasAway = false
+  $effect(() => {
+    if (wasAway && !run.outage) untrack(() => refusals.forEach(({ id }) => notices.dismiss(id)))
+    wasAway = run.outage !== null
+  })
 </script>
 
 {#if run.outage}
   <Note glyph="dead" data-testid="reconnecting">
+    {#if refusals.length}<b class="amber">{refusals.at(-1)?.title}.</b>{/if}
     <b>Waiting for the server.</b>
     {#if run.welcomed && session.owner && run.state?.saved && !run.real}Your run is saved.{/if}
     {#if run.outage.reason}{capitalise(run.outage.reason)}.{/if}
