@@ -7,6 +7,7 @@ import { laterScript } from './state/laterScript.svelte'
 import { opening } from './state/open.svelte'
 import { ui } from './state/openPanels.svelte'
 import { sweepPage } from './state/sweepPage.svelte'
+import { toggleOnce } from './util/repeats'
 import { applyTheme } from './util/theme.svelte'
 import { whenTrue } from './util/whenTrue.svelte'
 import { inPage } from './wire/connection'
@@ -53,6 +54,7 @@ async function start(target: HTMLElement, line: HTMLElement): Promise<void> {
 }
 
 applyTheme()
+toggleOnce()
 
 const [target, line] = [document.getElementById('app'), document.getElementById('start')]
 if (!target || !line) throw new Error('index.html lacks the element #app or #start')

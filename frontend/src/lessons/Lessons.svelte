@@ -140,7 +140,7 @@
   {const after = $derived(exercises[place])}
   <div class={['place row', isEnlarged && 'enlarged']}>
     {@render link('Exercise', place, exercises.length, `of ${exercises.length}`)}
-    {#if ui.source}<button class="link size" onclick={() => (isEnlarged = !isEnlarged)}>
+    {#if ui.source}<button class="link size" data-toggles onclick={() => (isEnlarged = !isEnlarged)}>
         {isEnlarged ? 'Show the code' : 'Enlarge the task'}
       </button>{/if}
   </div>

@@ -102,7 +102,7 @@
   {#if stacks.length}
     <StackedBars {stacks} palette={paint.palette} {colors} {isText} />
     <p class="help">
-      <button class="link" onclick={() => (isText = !isText)}>
+      <button class="link" data-toggles onclick={() => (isText = !isText)}>
         Show the stacks as {isText ? 'bars' : 'text'}
       </button>
     </p>

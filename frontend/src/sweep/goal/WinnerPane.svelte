@@ -57,7 +57,9 @@
   <p class="mute legend">
     {withoutBreaks([legend, ...decision.notes].join(' '))}
     {#if hasMap}
-      <button class="link" onclick={() => (isText = !isText)}>Show as {isText ? 'a map' : 'text'}</button>
+      <button class="link" data-toggles onclick={() => (isText = !isText)}>
+        Show as {isText ? 'a map' : 'text'}
+      </button>
     {/if}
   </p>
   <div class={['figure', !hasMap ? 'alone' : isText && 'text']} aria-busy={isLoading}>

@@ -142,7 +142,9 @@
     </Popover>
   {/if}
   {#if isStacked && !isEmpty}
-    <button class="link" onclick={() => (isText = !isText)}>Show as {isText ? 'bars' : 'text'}</button>
+    <button class="link" data-toggles onclick={() => (isText = !isText)}>
+      Show as {isText ? 'bars' : 'text'}
+    </button>
   {/if}
   {@render children()}
 </SweepStatus>
