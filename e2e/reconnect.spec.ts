@@ -21,6 +21,8 @@ test('the run goes on after the server restarts @slow', async ({ page, ownServer
   await page.keyboard.press('Escape')
   await clickNode(page, victim)
   await expect(card(page)).toContainText(`Node ${victim}`)
+  await card(page).getByRole('menuitem', { name: 'Switch on' }).click()
+  await expect(away.getByText(/^Not possible: /)).toBeInViewport()
   await page.keyboard.press('Escape')
 
   await ownServer.up()
@@ -30,6 +32,7 @@ test('the run goes on after the server restarts @slow', async ({ page, ownServer
   }).toPass()
   await live(page)
   await expect(away).toBeHidden()
+  await expect(page.getByText(/Not possible/)).toHaveCount(0)
   expect(await page.evaluate(() => window.ringcast.session)).toBe(session)
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThanOrEqual(t - 0.5)
   expect(await page.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
@@ -44,10 +47,10 @@ test('a killed server sets the run back by a second, and says so @long', async (
   const t = await page.evaluate(() => window.ringcast.t)
   await ownServer.kill()
   await ownServer.up()
-  const setBack = /The run was set back to (\d+):(\d\d)/
+  const setBack = /The run was set back to (\d+) s/
   await expect(page.getByTestId('notice')).toContainText(setBack)
-  const [, minutes, seconds] = setBack.exec(await page.getByTestId('notice').innerText())!
-  expect(60 * Number(minutes) + Number(seconds)).toBeGreaterThanOrEqual(Math.floor(t - 2))
+  const [, seconds] = setBack.exec(await page.getByTestId('notice').innerText())!
+  expect(Number(seconds)).toBeGreaterThanOrEqual(Math.floor(t - 2))
   await live(page)
   await until(page, () => window.ringcast.t > 3)
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(t - 2)

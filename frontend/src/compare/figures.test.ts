@@ -351,7 +351,7 @@ describe('the conclusion below the table', () => {
       /^Both reach every connected subscriber/,
     )
     expect(row(changed({ pending: 6 }), 'transmissions_per_publication').join()).not.toContain('best')
-    expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
+    expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 50 s, and is not compared.'])
   })
 
   test('uses only final metrics and agrees with them, for random metrics', () => {
@@ -593,7 +593,7 @@ describe('sleeping radios', () => {
 
   test('nobody wins once the traffic has ended', () => {
     const runs = [tree, asleep('Flood', 557, 0.01, { traffic_gap: { edge: 'end', t: 300 } })]
-    expect(lifeOf(runs)).toMatch(/^The traffic ended at 5:00, so idle time distorts the battery lives/)
+    expect(lifeOf(runs)).toMatch(/^The traffic ended at 300 s, so idle time distorts the battery lives/)
     const cells = rowsOf(runs).flatMap((one) => (/battery|radio_on/.test(one.key) ? one.cells : []))
     expect(cells.map(({ best }) => best)).toEqual(Array(6).fill(false))
     expect(lifeFigureOf(runs, 1)?.doubt).toContain('without traffic')
@@ -601,7 +601,7 @@ describe('sleeping radios', () => {
 
   test('nobody wins after a long pause', () => {
     const runs = [tree, asleep('Flood', 557, 0.01, { traffic_gap: { edge: 'pause', t: 300 } })]
-    expect(lifeOf(runs)).toMatch(/^The traffic paused at 5:00, .* Go back to that moment/)
+    expect(lifeOf(runs)).toMatch(/^The traffic paused at 300 s, .* Go back to that moment/)
   })
 
   test('bytes and energy do not pass for their load', () => {

@@ -1,6 +1,6 @@
 /** Builds the table of metrics that compares runs, and marks the best values. The engine decides which runs may win. */
 import { minBy } from '../util/lists'
-import { capitalise, count, durationText, percentOf, plural } from '../util/format'
+import { capitalise, count, durationText, lowerBoundText, percentOf, plural } from '../util/format'
 import { titleWithNouns } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { notComparable } from '../sweep/incomparable'
@@ -202,7 +202,7 @@ function healingText(t: number, figures: Figures): string {
   if (healing?.promised === false) return 'not promised'
   if (healing && !healing.healed && healing.seconds < 0.05) return healing.final ? 'interrupted' : '…'
   const bound = healing?.healed ? (healing.interrupted ? 'at least ' : '') : 'over '
-  return `${bound}${durationText(healing?.seconds ?? 0)}`
+  return bound + (bound ? lowerBoundText : durationText)(healing?.seconds ?? 0)
 }
 
 /** Builds the rows for the fault at time `t`: the time to heal, and the deliveries that were missed in the meantime. */

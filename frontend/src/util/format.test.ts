@@ -1,7 +1,17 @@
 /** Tests the formatting of numbers and times. */
 
 import { expect, it } from 'vitest'
-import { durationText, clock, plural, secondsText, nameList, times, percentOf, ordinal } from './format'
+import {
+  durationText,
+  clock,
+  lowerBoundText,
+  plural,
+  secondsText,
+  nameList,
+  times,
+  percentOf,
+  ordinal,
+} from './format'
 
 it('writes times without ever rounding up to 60', () => {
   expect(clock(84.62)).toBe('01:24.620')
@@ -52,4 +62,9 @@ it('writes ordinal numbers', () => {
 it('shows the clock in seconds, later in minutes, and never ahead of the time', () => {
   const texts = [0, 33.5, 33.59, 599.99, 600, 3600.5].map((t) => secondsText(t))
   expect(texts).toEqual(['0.0 s', '33.5 s', '33.5 s', '599.9 s', '10:00.0', '1:00:00'])
+})
+
+it('never rounds a lower bound up', () => {
+  const texts = [0.3, 2.38, 9.97, 11.6, 599.7, 719, 7199, 10_790].map(lowerBoundText)
+  expect(texts).toEqual(['0.3 s', '2.3 s', '9.9 s', '11 s', '599 s', '11 min', '119 min', '2.9 h'])
 })

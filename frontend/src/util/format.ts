@@ -21,8 +21,8 @@ export function secondsText(t: number, decimals = 1): string {
   return shown < 600 ? `${shown.toFixed(decimals)} s` : clock(t, shown < 3600 || decimals > 1 ? decimals : 0)
 }
 
-/** Formats a time in whole seconds, such as 1:24. */
-export const momentText = (t: number): string => clock(Math.floor(t), 0).replace(/^0/, '')
+/** Formats a time like the clock of a run, but in whole seconds: 84 s, or 12:04. */
+export const momentText = (t: number): string => secondsText(t, 0)
 
 /** Formats a duration as 3.4 s, 85 s, 12 min or 3.1 h. */
 export function durationText(s: number): string {
@@ -30,6 +30,12 @@ export function durationText(s: number): string {
   if (s < 600) return `${Math.round(s)} s`
   if (s < 7200) return `${Math.round(s / 60)} min`
   return `${(s / 3600).toFixed(1)} h`
+}
+
+/** Formats a lower bound of a duration. It is rounded down, so that it stays true. */
+export function lowerBoundText(s: number): string {
+  const step = s < 10 ? 0.1 : s < 600 ? 1 : s < 7200 ? 60 : 360
+  return durationText(Math.floor(s / step + 1e-9) * step)
 }
 
 const grouped = new Intl.NumberFormat('en-GB')

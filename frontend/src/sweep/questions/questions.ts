@@ -211,7 +211,7 @@ function healingBySize(situation: Situation): Question | null {
   )
   const work = sumBy(settings, workOf)
   return {
-    varies: `A random node fails at ${count(t)} s in ${networks}. ${protocol.title} gets at least ${count(healing)} s to heal.`,
+    varies: `A random node fails at ${count(t)} s in ${networks}. ${protocol.title} gets at least ${count(Math.floor(healing))} s to heal.`,
     notes: settings[0]!.notes,
     document: sweep(
       'Do larger networks heal more slowly?',
