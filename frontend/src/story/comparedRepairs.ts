@@ -5,6 +5,7 @@ import { timeText } from '../util/timeText'
 import { canHeal, healedOf, willHeal, type Healed, type LatestEvent } from './latestEvent'
 import { INSTANT_S } from './plot'
 import type { ComparedRun, Status, Verdict } from './scene'
+import { NOT_FINAL } from '../run/measures/stopwatch'
 import { joined } from './status'
 
 const commaList = (parts: readonly string[]): string =>
@@ -50,7 +51,7 @@ export function comparedVerdict(runs: readonly ComparedRun[], course: Course): V
   return {
     text: isOpen ? `${runs.length > 2 ? 'No' : 'Neither'} run has healed yet.` : `${commaList(clauses)}.`,
     tone: times.every(Boolean) ? 'correct' : runs.some(({ facts }) => isWrong(facts)) ? 'wrong' : 'plain',
-    caveat: times.some((time) => time && !time.final) ? '(not final yet)' : undefined,
+    caveat: times.some((time) => time && !time.final) ? NOT_FINAL : undefined,
   }
 }
 

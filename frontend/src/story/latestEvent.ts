@@ -1,7 +1,7 @@
 /** Words the story's first statement: what has happened, and whether the network has recovered since. */
 import { COMMANDS } from '../run/commands'
 import { isWrong, type Facts } from '../run/measures/headline'
-import { caveatOf } from '../run/measures/stopwatch'
+import { caveatOf, NOT_FINAL } from '../run/measures/stopwatch'
 import type { Glyph } from '../run/symbols'
 import { plural } from '../util/format'
 import { timeText } from '../util/timeText'
@@ -197,7 +197,7 @@ export function verdictOf(
     return { tone: 'wrong', text: `Not ${isChange ? 'up to date' : 'healed'}${yet}.` }
   }
   if (lastingDeed(scene)) return judgedUpTo ? null : { tone: 'plain', text: 'No errors at the moment.' }
-  const caveat = healed.final ? undefined : '(not final yet)'
+  const caveat = healed.final ? undefined : NOT_FINAL
   if (!from_s) return judgedUpTo ? null : { tone: 'plain', text: `The start-up took ${healed.time}.`, caveat }
   const nothing = `Nothing to ${isChange ? 'update' : 'repair'}${isEarlier ? ` after ${moment}` : ''}${healed.final ? '' : ' so far'}.`
   if (healed.took_s < INSTANT_S) return judgedUpTo ? null : { tone: 'correct', text: nothing }

@@ -152,26 +152,28 @@ it('the headline names a relapse, and keeps the time to heal', () => {
     const watch = readingAfter(cause, 55, { phase: 'relapse', wrong_since_s: 66 })
     return headlineText(headlineOf(quietFacts(summaryOf(watch, [6]), promised)))
   }
-  expect(said(fault)).toBe('Relapse: since 1:06; nodes correct 5.0 s after a failed')
-  expect(said(joins)).toMatch(/^Relapse: since 1:06/)
-  expect(said(null)).toBe('Relapse: since 1:06')
+  expect(said(fault)).toBe('Relapse: since 66 s; nodes correct 5.0 s after a failed')
+  expect(said(joins)).toMatch(/^Relapse: since 66 s/)
+  expect(said(null)).toBe('Relapse: since 66 s')
 })
 
 it('the headline marks a time that is not final', () => {
   const summary = summaryOf(readingAfter(fault, 55, { final: false }), [3, 3])
-  expect(headlineOf(quietFacts(summary, promised)).detail).toMatch(/5\.0 s after a failed \(not final yet\)$/)
+  expect(headlineOf(quietFacts(summary, promised)).detail).toMatch(
+    /5\.0 s after a failed \(unless errors return\)$/,
+  )
 })
 
 it('the headline does not date errors that follow a correct period from the fault', () => {
   const detail = (stopwatch: Reading): string =>
     headlineOf(quietFacts(summaryOf(stopwatch, [6]), promised)).detail
   expect(detail(reading('healing', fault))).toBe('since a failed')
-  expect(detail({ ...reading('healing', fault), wrong_since_s: 66 })).toBe('since 1:06')
+  expect(detail({ ...reading('healing', fault), wrong_since_s: 66 })).toBe('since 66 s')
 })
 
 it.each([
-  ['overdue', 'Wrong: since 1:06'],
-  ['lossy', 'Disturbed: since 1:06'],
+  ['overdue', 'Wrong: since 66 s'],
+  ['lossy', 'Disturbed: since 66 s'],
 ] as const)('the headline words errors that follow a correct period (%s)', (state, text) => {
   const summary = summaryOf({ ...reading('healing', fault), wrong_since_s: 66 }, [6])
   expect(headlineText(headlineOf(quietFacts(summary, { ...promised, state })))).toBe(text)

@@ -40,5 +40,8 @@ export function readingOf(
 export const returnedAt = ({ wrong_since_s, caused_s }: Reading): number | null =>
   wrong_since_s === caused_s ? null : wrong_since_s
 
+/** Qualifies a recovery time until the nodes have stayed correct for long enough. */
+export const NOT_FINAL = '(unless errors return)'
+
 /** Returns the words that follow a recovery time which may still grow, or '' if the time is final. */
-export const caveatOf = ({ final }: Reading): string => (final ? '' : ' (not final yet)')
+export const caveatOf = ({ final }: Reading): string => (final ? '' : ` ${NOT_FINAL}`)
