@@ -55,6 +55,23 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
     await expect(page.getByTestId('belief')).toHaveCount(0)
   })
 
+  await test.step('a double click opens Share, whose link leads to the question and the explanation', async () => {
+    await page.getByRole('button', { name: 'Share' }).dblclick({ delay: 50 })
+    const address = page.getByTestId('share-url')
+    const before = await address.inputValue()
+    await page.getByLabel('Question about this moment').fill('Where did it stop?')
+    await expect(address).not.toHaveValue(before)
+    const friend = await page.context().newPage()
+    await friend.goto(await address.inputValue())
+    await expect(explanation(friend).getByRole('heading')).toHaveText(/4 missed the publication because/)
+    await expect(friend.getByTestId('shared-moment')).toContainText(/Where did it stop\?.* 24\.0 s/)
+    await friend.keyboard.press('Escape')
+    await until(friend, () => window.ringcast.t === 24)
+    await expect(friend.getByTestId('status'), 'the question leaves the story visible').toBeVisible()
+    await friend.close()
+    await page.getByRole('button', { name: 'Share' }).click()
+  })
+
   await test.step('the drawer has the routes and the messages', async () => {
     await expect(await whyDetails(page)).toContainText(
       /Why did 1 of 2 subscribers miss it\?\s*PSVR: node 0 published at\s+22\.00 s\./,

@@ -235,12 +235,16 @@ async def moment(
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
-async def link(server: Server, id: Id) -> SharedLink:
+async def link(
+    server: Server,
+    id: Id,
+    present: Annotated[bool, Query(description="lead to the present, even if the past is shown")] = False,
+) -> SharedLink:
     """The run so far as a share link, which replays to this very moment. The status is 422 if the link would not open."""
 
     def make(track: Track) -> SharedLink:
         first_command, present_s = track.shared.first_command, track.present.now
-        return share_links.make_link(track.share(), first_command, present_s, track.of_compared_runs)
+        return share_links.make_link(track.share(present), first_command, present_s, track.of_compared_runs)
 
     made = await server.sessions.on(id, make)
     share_links.check_fits_request(made, server.settings)

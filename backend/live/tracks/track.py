@@ -227,23 +227,24 @@ class Track:
             curves = self.branches.current.curves.until(self.run.now)
             self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves))
 
-    def finished_run(self) -> Run:
-        """Return the run shown, at the end of its current instant. Raises the ScenarioError that has stopped it.
+    def finished_run(self, present: bool = False) -> Run:
+        """Return the run shown or the present run, at the end of its instant. Raises the error that has stopped it.
 
         Only the owner's controls move the run, so a copy simulates what a single step has left of the instant.
         """
-        run = self.run
+        run = self.present if present else self.run
+        now = run.now
         if run.is_mid_instant and not has_stopped(run):
             saved = None  # if the state of a plug-in cannot be saved, the copy replays from the start
             with suppress(ProtocolBug, PluginError):
                 saved = run.kept()
             run = Run(run.scenario, trace="none", saved=saved, causes=True, links="latest")
-        run.advance(self.run.now)
+        run.advance(now)
         return run
 
-    def share(self) -> Run:
+    def share(self, present: bool = False) -> Run:
         """Return the run for a link to this moment, and cache its snapshot so that opening the link needs no replay."""
-        run = self.finished_run()
+        run = self.finished_run(present)
         if run is self.run:
             self.keep(key_of(run.scenario, run.now))
         return run

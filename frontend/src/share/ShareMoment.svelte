@@ -16,7 +16,7 @@
   import { publicPath } from '../util/rootPath'
   import { expectAudience } from '../state/audience.svelte'
   import { opening } from '../state/open.svelte'
-  import { sharedView } from '../state/shownView.svelte'
+  import { linkFor, sharedView } from '../state/shownView.svelte'
   import { LONG_LINK, watchPath } from '../state/url'
   import { withView } from '../state/view'
   import { Attempt } from '../ui/attempt.svelte'
@@ -68,7 +68,7 @@
     void attempt.run(async () => {
       origin = await publicOrigin()
       whole = await patiently(
-        () => api.link(run.session),
+        () => linkFor(view),
         () => isOpen,
       )
       await ask()
@@ -131,8 +131,11 @@
     <PositionsNote />
     <p class="help">
       {#if !address}Append it to the URL of any <i>ringcast.html</i>.{/if}
-      The run starts three seconds before this moment{view.afterwards ? ' and pauses there' : ''}. Anybody can
-      continue it.
+      The run starts three seconds before this moment{view.why
+        ? ', and then explains the publication'
+        : view.afterwards
+          ? ' and pauses there'
+          : ''}. Anybody can continue it.
       {#if inPage}{:else if short}
         This server keeps it until {short.kept_until}, and longer each time somebody opens it.
       {:else}

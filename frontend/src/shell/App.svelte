@@ -27,6 +27,7 @@
   import PaneSwitch from '../structure/PaneSwitch.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
+  import SharedMoment from '../story/SharedMoment.svelte'
   import Timeline from '../playback/Timeline.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import Column from './Column.svelte'
@@ -264,6 +265,7 @@
           {#if run.welcomed && run.state?.hunt}
             <Lazy part={() => import('../classroom/HuntBar.svelte')} />
           {/if}
+          {#if run.welcomed && (!embedding || session.moment?.question)}<SharedMoment />{/if}
           <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
         </div>
       </div>

@@ -76,7 +76,7 @@ function placeOfAddress(): Place {
     run: keepsRun ? opening.key : (own?.key ?? newRunKey()),
     from: lesson || own ? '' : addressKey(address),
     link: '',
-    view: keepsRun ? shownView() : readView(location.hash),
+    view: keepsRun ? { ...shownView(), why: undefined } : readView(location.hash),
     edited: false,
     introduction: false,
     lesson,
@@ -122,7 +122,9 @@ function restore(loads: boolean): void {
   if (!place.introduction) introduction.end()
   // Lessons and the introduction choose their own pictures.
   restoreView(
-    isLesson || place.introduction ? { ...shownView(), selected: [], afterwards: null } : place.view,
+    isLesson || place.introduction
+      ? { ...shownView(), selected: [], afterwards: null, why: undefined }
+      : place.view,
   )
   if (place.link && !place.from) visitedRuns.recall(place.run, place.link, place.view.afterwards === 'play')
   const startsAgain = place.introduction && !(introduction.chapter && opening.isShown(place.run))

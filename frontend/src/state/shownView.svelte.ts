@@ -4,13 +4,24 @@ import { linkBetween } from '../canvas/failures'
 import { idsAt } from '../run/model'
 import { run, type Selection } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { api } from '../wire/api'
+import type { SharedLink } from '../wire/messages.gen'
 import { comparison } from './comparison.svelte'
 import { opening } from './open.svelte'
 import { ui } from './openPanels.svelte'
-import type { View } from './view'
+import type { Explained, View } from './view'
 
 /** A view whose selection waits for its run. A node may join only during the replay. */
 let waiting = $state.raw<View | null>(null)
+
+/** An explanation that waits until its run has reached the shared moment. `session` is known once the run is there. */
+let waitingWhy = $state.raw<{ why: Explained; session?: string } | null>(null)
+
+function explained(): Explained | undefined {
+  if (ui.why === null) return waitingWhy?.why
+  const index = comparison.runs.indexOf(comparison.inspected)
+  return { publication: ui.why, subscriber: ui.whySubscriber, run: index }
+}
 
 function selectedIds(): string[] {
   const { selection, world } = comparison.inspected
@@ -31,10 +42,18 @@ export const shownView = (): View => ({
   drawer: waiting?.drawer ?? ui.drawer,
   timeline: ui.timelineOpen,
   afterwards: opening.afterwards,
+  why: explained(),
 })
 
 /** Returns the view for a link from Share, which leads up to the moment shown. */
-export const sharedView = (): View => ({ ...shownView(), afterwards: run.state?.playing ? null : 'pause' })
+export const sharedView = (): View => ({
+  ...shownView(),
+  afterwards: run.state?.playing && ui.why === null ? null : 'pause',
+})
+
+/** Requests the link for a shared view. *Why?* has rewound the run to before the outcome that it explains. */
+export const linkFor = ({ why }: View): Promise<SharedLink> =>
+  why ? api.linkToPresent(run.session) : api.link(run.session)
 
 export function restoreView(view: View): void {
   waiting = view.selected.length ? view : null
@@ -43,10 +62,29 @@ export function restoreView(view: View): void {
   ui.drawer = view.drawer
   ui.timelineOpen = view.timeline
   opening.afterwards = view.afterwards
+  waitingWhy = view.why && ui.why === null ? { why: view.why } : null
 }
 
-/** Applies a restored view's selection once its run has arrived. Call it while the app is set up. */
+/** Opens the explanation of a link at the link's moment, unless the user has gone elsewhere before that. */
+function openWaitingWhy(): void {
+  if (!waitingWhy || !opening.hasArrived) return
+  const { why, session: id } = waitingWhy
+  if (!id) return void (waitingWhy = { why, session: run.session })
+  const shown = comparison.runs[why.run]
+  const isThere = shown?.state?.replaying === null && shown.state.t >= (session.moment?.t ?? 0)
+  if (id !== run.session || session.diverged || why.run > session.compared.length) waitingWhy = null
+  else if (shown && isThere)
+    untrack(() => {
+      comparison.inspect(shown)
+      ui.why = why.publication
+      ui.whySubscriber = why.subscriber
+      waitingWhy = null
+    })
+}
+
+/** Applies a restored view's selection and explanation once its run has arrived. Call it while the app is set up. */
 export function followView(): void {
+  $effect(openWaitingWhy)
   $effect(() => {
     const view = waiting
     if (!view || !opening.hasArrived) return

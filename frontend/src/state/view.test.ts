@@ -18,8 +18,9 @@ describe('the view in an address', () => {
       drawer: 'events',
       timeline: true,
       afterwards: 'pause',
+      why: { publication: 3, subscriber: 'b', run: 1 },
     }
-    const address = '/#s1.x&view=ring&node=e&drawer=events&timeline=open&then=pause'
+    const address = '/#s1.x&view=ring&node=e&drawer=events&timeline=open&then=pause&why=3&subscriber=b&run=1'
     expect(withView('/#s1.x', view)).toBe(address)
     expect(readView(address.slice(1))).toEqual(view)
     expect(withView('/s/abc', { ...PLAIN, selected: ['e', 'c'] })).toBe('/s/abc#link=e&link=c')
@@ -47,6 +48,8 @@ describe('the view in an address', () => {
   )
 
   it('ignores unknown parameters and values', () => {
-    expect(readView('#s1.x&view=constructor&drawer=%zz&link=a&then=stop&timeline=0&later=1')).toEqual(PLAIN)
+    expect(readView('#s1.x&view=constructor&drawer=%zz&link=a&then=stop&timeline=0&why=-1&later=1')).toEqual(
+      PLAIN,
+    )
   })
 })

@@ -1,23 +1,61 @@
-<!-- Shows the time of a shared moment, and the question that was shared with it. -->
+<!-- Shows the time of a shared moment and its question. It has its own row, because the question is about the story. -->
 <script lang="ts">
-  import { momentText } from '../util/format'
   import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { replayFrom } from '../state/timeActions'
-  import Note from './Note.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { secondsText } from '../util/format'
 </script>
 
 {#if session.moment}
   {const { t, from_s, question } = $derived(session.moment)}
-  <Note
-    role="group"
-    aria-label="The shared moment"
-    data-testid="shared-moment"
-    ondismiss={() => (session.moment = null)}
-  >
-    {#if question}<b>{question}</b> The shared moment is at {momentText(t)}.
-    {:else}<b>Watch the moment at {momentText(t)}.</b>{/if}
-    {#snippet actions()}
-      {#if session.owner}<button class="link offer" onclick={() => replayFrom(from_s)}>Again</button>{/if}
-    {/snippet}
-  </Note>
+  <div class="moment" role="group" aria-label="The shared moment" data-testid="shared-moment">
+    <p>
+      {#if question}<b>{question}</b> The shared moment is at {secondsText(t)}.
+      {:else}<b>Watch the moment at {secondsText(t)}.</b>{/if}
+    </p>
+    {#if session.owner && ui.why === null}
+      <button class="link" onclick={() => replayFrom(from_s)}>Again</button>
+    {/if}
+    <button class="dismiss" aria-label="Dismiss" title="Dismiss" onclick={() => (session.moment = null)}>
+      <Icon name="close" small />
+    </button>
+  </div>
 {/if}
+
+<style>
+  .moment {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    padding: 0 8px 0 clamp(16px, 2vw, 24px);
+    border-bottom: 1px solid var(--line);
+    background: var(--sunk);
+    color: var(--ink-2);
+  }
+  p {
+    min-width: 0;
+    padding-block: 3px;
+    overflow-wrap: anywhere;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 620;
+  }
+  button {
+    flex: none;
+    min-width: 26px;
+    min-height: 26px;
+  }
+  .dismiss {
+    display: grid;
+    place-items: center;
+    margin-left: auto;
+  }
+  @media (max-width: 640px), (pointer: coarse) {
+    button {
+      min-width: 44px;
+      min-height: 44px;
+    }
+  }
+</style>

@@ -23,7 +23,6 @@
   import { undo, undoes } from '../state/timeActions'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Lazy from '../ui/Lazy.svelte'
-  import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
@@ -37,7 +36,6 @@
   import Reconnecting from './Reconnecting.svelte'
   import type { Link, Status, Story } from './scene'
   import Sentence from './Sentence.svelte'
-  import SharedMoment from './SharedMoment.svelte'
   import { joined } from './status'
   import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
@@ -145,8 +143,8 @@
 
 {#snippet headline({ words, verdict }: Story['main'])}
   <Sentence {words} />{#if verdict}{' '}<span class={verdict.tone} data-verdict={verdict.tone}>
-      <Sentence words={[verdict.text]} />
-    </span>{/if}{#if verdict?.caveat}{' '}<small>{verdict.caveat}</small>{/if}
+      <Sentence words={[verdict.caveat ? verdict.text.slice(0, -1) : verdict.text]} />
+    </span>{/if}{#if verdict?.caveat}{' '}<small>{verdict.caveat}.</small>{/if}
 {/snippet}
 
 {#snippet optimumLink(isRepeated: boolean)}
@@ -242,8 +240,10 @@
         <MissingParts />
         <Notices />
         <OnDisk />
-        {#if hasVerdict}{#key run.session}<Lazy part={() => import('./Counterexample.svelte')} quiet />{/key}
-        {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />{/if}
+        {#if hasVerdict}{#key run.session}<Lazy
+              part={() => import('./Counterexample.svelte')}
+              quiet
+            />{/key}{/if}
         {#if ui.lesson === null && !run.looksBack && !story?.places}<NobodySubscribes />{/if}
       </div>
       {#if said}

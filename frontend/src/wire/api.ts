@@ -324,6 +324,8 @@ export const api = {
     })
   },
   link: (id: string, options?: RequestInit) => json<SharedLink>(`/api/sessions/${part(id)}/link`, options),
+  /** Returns a link to the present of a session, even while it shows its past. */
+  linkToPresent: (id: string) => json<SharedLink>(`/api/sessions/${part(id)}/link?present=true`),
   comparison: (id: string, accounts = false) =>
     json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison${accounts ? '?accounts=true' : ''}`),
   optimum: (id: string, publication: number, signal: AbortSignal) =>

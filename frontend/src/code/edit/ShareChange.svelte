@@ -11,13 +11,13 @@
   import PositionsNote from '../../share/PositionsNote.svelte'
   import { whyUnreachable } from '../../ui/reach'
   import Unreachable from '../../ui/Unreachable.svelte'
-  import { sharedView } from '../../state/shownView.svelte'
+  import { linkFor, sharedView } from '../../state/shownView.svelte'
   import { LONG_LINK } from '../../state/url'
   import { withView } from '../../state/view'
   import CopyField from '../../ui/CopyField.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { api, asProblem, patiently, post, publicOrigin } from '../../wire/api'
+  import { asProblem, patiently, post, publicOrigin } from '../../wire/api'
   import { inPage, pageAddress } from '../../wire/connection'
   import type { SharedLink } from '../../wire/messages.gen'
   import { encodeChange } from './changeLink'
@@ -39,7 +39,7 @@
     const code = { ...sandbox.code, origin: trial.code?.origin ?? draft.origin }
     const address = inPage ? pageAddress() : (await publicOrigin()) + publicPath('/')
     const { fragment } = await patiently(
-      () => api.link(run.session),
+      () => linkFor(view),
       () => isOpen,
     )
     const moment = await sandbox.request<SharedLink>('/api/moments', post({ fragment, question: '' }))
