@@ -111,8 +111,12 @@ class Result(BaseModel):
     state: Literal["open", "solved", "refused", "other run"] = Field(
         description="refused: it has ended and not reached the goal; other run: not one of the challenge"
     )
-    value: float = Field(description="the value of the measure that counts")
+    value: float | None = Field(description="the value of the measure that counts; null: it has none")
     text: str = Field(description="the value with its unit")
     reason: str = Field(
         description="why it was refused, or is another run; **bold** and `code` as in Markdown"
+    )
+    is_solution: bool = Field(
+        default=False,
+        description="the attempt has the commands of the lesson's solution, perhaps at other times",
     )

@@ -58,8 +58,15 @@ EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4, "7": _FORMAT_7, "9": _FORMAT
 """The rules of an exercise, by the value of its `Format:` line."""
 WITHOUT_FORMAT_LINE = _FORMAT_1
 
-_SAME_CHALLENGE = {"a2297664": "6c921ce5", "0b9e952e": "ae8e859b", "27ea5084": "c9ee7875"}
-"""The earlier hashes of lessons 3, 9 and 12, whose challenges have not changed, so that stored results still count."""
+_SAME_CHALLENGE = {
+    "8034fad4_304117f8": "8034fad4",
+    "df999b3b_f7f73bbf": "df999b3b",
+    "a2297664": "6c921ce5",
+    "970f6a12_59246687": "970f6a12",
+    "0b9e952e": "ae8e859b",
+    "27ea5084": "c9ee7875",
+}
+"""The earlier hashes of lessons 1, 2, 3, 8, 9 and 12, whose challenges have not changed, so that stored results count."""
 
 
 def results_key(digest: str) -> str:

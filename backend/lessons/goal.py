@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from backend.lessons.measures import Comparison, Moment, as_shown, comparison, in_digits, quantity
+from backend.lessons.conditions import Comparison, comparisons
+from backend.lessons.measures import Moment, absence, figure, in_digits, measure, quantity
 
 _ELSE = re.compile(r"\s*,\s*else:\s*", re.IGNORECASE)
 _SIGNS = {"=": "exactly", "<": "less than", ">": "more than", "<=": "at most", ">=": "at least"}
@@ -25,7 +26,7 @@ def parts(line: str) -> tuple[str, str]:
 
 def requirements(condition: str, refusal: str) -> list[Requirement]:
     """Return a requirement for each comparison in a condition such as `a = 1 and b < 2`. Raises ScenarioError."""
-    return [Requirement(comparison(part), refusal) for part in condition.split(" and ")]
+    return [Requirement(wanted, refusal) for wanted in comparisons(condition)]
 
 
 def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
@@ -33,17 +34,25 @@ def first_unmet(goal: Sequence[Requirement], now: Moment) -> Requirement | None:
     displayed, so 1.6 s is never less than 1.6 s.
     """
     # All are measured, so that an error in any of them is reported.
-    unmet = [
-        requirement
-        for requirement in goal
-        if not requirement.wanted.admits(
-            as_shown(requirement.wanted.name, requirement.wanted.value(now), now.format)
-        )
-    ]
+    unmet = [requirement for requirement in goal if not requirement.wanted.holds(now, shown=True)]
     return unmet[0] if unmet else None
+
+
+def target(wanted: Comparison) -> str:
+    """Return what a comparison asks for, as a text shows it."""
+    return wanted.written if wanted.number is None else in_digits(wanted.number)
 
 
 def in_figures(wanted: Comparison, now: Moment) -> str:
     """Return a sentence on why a comparison fails, such as "8 transmissions, but the goal is less than 8"."""
-    achieved = quantity(wanted.name, wanted.value(now), now.format)
-    return f"{achieved}, but the goal is {_SIGNS[wanted.sign]} {in_digits(wanted.number)}."
+    name, value = wanted.name, measure(wanted.name, now)
+    if value is None:
+        return without_value(name)
+    if isinstance(value, int | float) and wanted.number is not None:
+        return f"{quantity(name, value, now.format)}, but the goal is {_SIGNS[wanted.sign]} {target(wanted)}."
+    return f"`{name}` is {figure(name, value, now.format)}, but the goal is {wanted.written}."
+
+
+def without_value(name: str) -> str:
+    """Return the sentence that refuses an attempt because this measure has no value."""
+    return f"`{name}` has no value, because {absence(name)}."

@@ -4,7 +4,7 @@ import math
 import re
 
 from backend.lessons.format_rules import FormatRules
-from backend.lessons.measures import SECONDS, Value, figure
+from backend.lessons.measures import SECONDS, Names, Value, figure
 from engine.core.errors import ScenarioError
 
 _FARTHEST = 3
@@ -34,8 +34,10 @@ def right_option(name: str, answer: Value, options: list[str], rules: FormatRule
 
     The nearest of the options that begin with the answer or with "about" wins, or the first of two equal estimates.
     """
-    if isinstance(answer, str):
-        return _naming(answer, options, rules)
+    if answer is None:
+        return None
+    if isinstance(answer, str | Names):
+        return _naming(str(answer), options, rules)
     shown = float(figure(name, answer, rules).replace(",", ""))
     candidates = []
     for k, option in enumerate(options):

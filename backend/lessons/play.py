@@ -21,6 +21,7 @@ from backend.lessons.answers import (
     SourceLine,
 )
 from backend.lessons.commands import timed_command
+from backend.lessons.conditions import condition
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.format_rules import FormatRules
 from backend.lessons.goal import parts
@@ -29,7 +30,7 @@ from backend.lessons.measures import (
     LOOK_S,
     MEASURES,
     Moment,
-    holds,
+    brief_figure,
     is_pending,
     plain_measure,
 )
@@ -136,9 +137,11 @@ class Player:
             looks = int((now.begin + min(float(wait[1]), MOST_S) - now.run.now) / LOOK_S) - 1
             if looks > 0:
                 self._advance(until, now.run, now.run.now + looks * LOOK_S)
-        while not self.file.at_line(until, lambda: holds(until.text, now)):
+        awaited = self.file.at_line(until, lambda: condition(until.text))
+        while not self.file.at_line(until, lambda: awaited.holds(now)):
             if now.run.now - now.begin >= MOST_S:
-                remedy = "a condition that comes true, or other commands"
+                found = self.file.at_line(until, lambda: awaited.found(now))
+                remedy = f"a condition that comes true, or other commands; the run ends with {found}"
                 raise self.file.error(until.line, f"this did not happen within {MOST_S:g} s", remedy)
             self._advance(until, now.run, now.run.now + LOOK_S)
 
@@ -236,7 +239,7 @@ class Player:
             if show and "map" not in show:
                 raise self.file.error(line.line, "a label in a step without the map", "`Show:` with map")
             node_ids, text = self.file.at_line(line, partial(label_of, line.text, now.run))
-            (text,) = self._texts.filled([Text(line.line, text)], now)
+            (text,) = self._texts.filled([Text(line.line, text)], now, brief_figure)
             if len(text) > LONGEST_LABEL:
                 raise self.file.error(line.line, "too many characters in a label", f"at most {LONGEST_LABEL}")
             if any(set(other.at) == set(node_ids) for other in labels):
@@ -263,7 +266,7 @@ class Player:
         self.challenged, self.saved = now, now.run.kept()
         end = step.until.text
         self._scorer = Scorer(now, self.saved, end, score_measure, self._texts)
-        if self.file.at_line(step.until, lambda: holds(end, now)):
+        if self.file.at_line(step.until, lambda: condition(end).holds(now)):
             raise self.file.error(
                 step.until.line, "solved from the start", "a condition that is not yet true"
             )
@@ -273,6 +276,7 @@ class Player:
         if solution_result.state == "refused":
             problem = f"the solution is refused: {solution_result.reason.rstrip('.')}"
             raise self.file.error(step.title.line, problem, "lines `Do:` that reach the goal")
+        self._scorer.keep_as_solution()
         # This tells whether the solution lets messages overtake each other, although the protocol assumes FIFO links.
         reorders = breaks_fifo(solution_run)
         self.challenge = Challenge(

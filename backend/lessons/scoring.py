@@ -1,12 +1,14 @@
 """Scores an attempt at a lesson's challenge: whether it has ended, whether it has reached the goal, and its result."""
 
+import json
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from backend.lessons.answers import Result
+from backend.lessons.conditions import condition
 from backend.lessons.document import Text
-from backend.lessons.goal import first_unmet, in_figures
-from backend.lessons.measures import LOOK_S, Moment, as_shown, holds, is_pending, measure, quantity
+from backend.lessons.goal import first_unmet, in_figures, without_value
+from backend.lessons.measures import LOOK_S, Moment, Names, absence, figure, is_pending, measure, quantity
 from backend.lessons.texts import Texts
 from engine.core.errors import ScenarioError
 from engine.scenario.automatic.record import Automatic, omitted, written_into
@@ -55,6 +57,7 @@ class Scorer:
         """
         self._start, self._saved, self._end, self._score, self._texts = start, saved, end, score, texts
         self._judged: Judged | None = None
+        self._solution: list[str] | None = None
 
     @property
     def final_measures(self) -> list[str]:
@@ -64,17 +67,28 @@ class Scorer:
     def _result_at(self, now: Moment, ended: bool) -> Result:
         """Return the score of an attempt, and whether the attempt is open, solved or refused."""
         value = measure(self._score, now)
-        if isinstance(value, str):
-            raise ScenarioError("Best", value, "a measure that is a number", "this is not a number")
-        value = as_shown(self._score, value, now.format)
-        text = quantity(self._score, value, now.format)
+        if isinstance(value, str | Names):
+            raise ScenarioError("Best", str(value), "a measure that is a number", "this is not a number")
+        if value is None:
+            text = f"no score, because {absence(self._score)}"
+        else:
+            text = quantity(self._score, value, now.format)
+            # Scores that read the same are a tie, so the score is the number in the text.
+            value = float(figure(self._score, value, now.format).replace(",", ""))
         if not ended:
             return Result(state="open", value=value, text=text, reason="")
+        reason = self._refusal(now) or (without_value(self._score) if value is None else "")
+        return Result(state="refused" if reason else "solved", value=value, text=text, reason=reason)
+
+    def _refusal(self, now: Moment) -> str:
+        """Return why the attempt has not reached the goal, or "" if it has."""
         unmet = first_unmet(self._texts.goal, now)
         if unmet is None:
-            return Result(state="solved", value=value, text=text, reason="")
-        reason = self._texts.filled([Text(0, unmet.refusal)], now)[0] or in_figures(unmet.wanted, now)
-        return Result(state="refused", value=value, text=text, reason=reason)
+            return ""
+        # The author's text, such as "That was too slow", is about a value.
+        if unmet.refusal and measure(unmet.wanted.name, now) is not None:
+            return self._texts.filled([Text(0, unmet.refusal)], now)[0]
+        return in_figures(unmet.wanted, now)
 
     def result(self, scenario: Scenario, end_s: float) -> Result:
         """Score a student's attempt at the challenge: the `scenario` with the student's commands, up to the time `end_s`.
@@ -97,7 +111,7 @@ class Scorer:
         now = replace(self._start, run=run)
         while True:
             # An attempt ends once its `Until:` condition has held, and no publication in transit can change the verdict.
-            reached = reached or holds(self._end, now)
+            reached = reached or condition(self._end).holds(now)
             ended = reached and not any(is_pending(name, now) for name in self.final_measures)
             if ended or (t := round(run.now + LOOK_S, 2)) > end_s:
                 break
@@ -109,7 +123,27 @@ class Scorer:
         if is_overdue and not ended:
             reason = f"The attempt has not ended within {LONGEST_S:g} s."
             return result.model_copy(update={"state": "refused", "reason": reason})
-        return result
+        return result.model_copy(update={"is_solution": self._commands(self._judged) == self._solution})
+
+    def keep_as_solution(self) -> None:
+        """Remember the latest attempt as the lesson's solution.
+
+        A score such as `healing` varies with the moment of a command between two timers. So an attempt that repeats the
+        solution is recognised by its commands, and not by its score.
+        """
+        assert self._judged is not None
+        self._solution = self._commands(self._judged)
+
+    def _commands(self, attempt: Judged) -> list[str]:
+        """Return the commands of an attempt, without their times and order, in a form that can be compared."""
+        commands = []
+        for command in attempt.scenario.events[len(self._start.run.scenario.events) :]:
+            fields = command.model_dump(mode="json", exclude={"t", "data"})
+            if fields.get("link") and not fields.get("oneway"):
+                fields["link"].sort()
+            if command.t <= attempt.t:
+                commands.append(json.dumps(fields, sort_keys=True))
+        return sorted(commands)
 
     def _has_same_start(self, scenario: Scenario) -> bool:
         """Return whether the scenario is the lesson's own scenario, apart from further commands."""

@@ -1,12 +1,15 @@
 """Fills the measures of a run into a lesson's texts, questions and goals."""
 
 import re
+from collections.abc import Callable
 from itertools import takewhile
 
 from backend.lessons.answers import Prediction
+from backend.lessons.conditions import literal
 from backend.lessons.document import LessonFile, Step, Text
-from backend.lessons.goal import Requirement, first_unmet, parts, requirements
-from backend.lessons.measures import AFTER_WARMUP, MEASURES, Moment, Value, figure, in_digits, measure
+from backend.lessons.format_rules import FormatRules
+from backend.lessons.goal import Requirement, first_unmet, parts, requirements, target
+from backend.lessons.measures import AFTER_WARMUP, MEASURES, Moment, Value, figure, measure
 from backend.lessons.options import right_option
 from engine.core.errors import ScenarioError
 
@@ -51,7 +54,9 @@ class Texts:
             names.append(step.question.answer.text)
         return [name.strip() for name in names]
 
-    def filled(self, paragraphs: list[Text], now: Moment) -> list[str]:
+    def filled(
+        self, paragraphs: list[Text], now: Moment, write: Callable[[str, Value, FormatRules], str] = figure
+    ) -> list[str]:
         """Return the paragraphs with each placeholder, such as `{messages}`, replaced by its value in the run."""
 
         def fill(text: Text) -> str:
@@ -64,11 +69,11 @@ class Texts:
                 if step is None and name.startswith("goal "):
                     return self._goal_of(name.removeprefix("goal "))
                 if step is None:
-                    return figure(name, measure(name, now), now.format)
+                    return write(name, measure(name, now), now.format)
                 if not 0 < int(step) <= len(self.seen) or name not in MEASURES:
                     allowed = f"{{STEP: MEASURE}} with an earlier step, and one of {', '.join(MEASURES)}"
                     raise ScenarioError("text", found[0], allowed, "this is not known here")
-                return figure(name, self.seen[int(step) - 1][name], now.format)
+                return write(name, self.seen[int(step) - 1][name], now.format)
 
             return _PLACEHOLDER.sub(value, text.text)
 
@@ -103,8 +108,7 @@ class Texts:
     def add_goal(self, line: Text, now: Moment) -> None:
         """Parse a line `Goal:`, and add its requirements to `goal`. Its numbers may be placeholders."""
         condition, refusal = parts(line.text)
-        # A placeholder's value may contain thousands separators, which a condition must not have.
-        filled = self.filled([Text(line.line, condition)], now)[0].replace(",", "")
+        (filled,) = self.filled([Text(line.line, condition)], now, literal)
         parsed = self.file.at_line(line, lambda: requirements(filled, refusal))
         # Evaluating the requirements once reports an unknown measure at this line.
         self.file.at_line(line, lambda: first_unmet(parsed, now))
@@ -112,9 +116,9 @@ class Texts:
 
     def _goal_of(self, name: str) -> str:
         """Return, as text, the number with which a line `Goal:` compares the measure `name`. Raises ScenarioError."""
-        numbers = {requirement.wanted.name: requirement.wanted.number for requirement in reversed(self.goal)}
+        numbers = {requirement.wanted.name: target(requirement.wanted) for requirement in reversed(self.goal)}
         if name not in numbers:
             raise ScenarioError(
                 "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
             )
-        return in_digits(numbers[name])
+        return numbers[name]

@@ -92,13 +92,13 @@ def test_lesson_16_switching_nodes_off_solves_its_challenge_but_hardly_helps_the
     assert 1 < few[DAYS] / every[DAYS] < 1.1
 
 
-def test_the_battery_measures_have_values_without_a_battery_and_during_the_warm_up():
+def test_the_battery_measures_have_no_value_without_a_battery_and_during_the_warm_up():
     document = lessons.files(None)[NAME].intro.scenario | {"radio": {"kind": "unit-disk"}, "warmup_s": 2}
     run = Run(load_scenario(document))
-    for t, percent in ((1, 0), (3, 100)):
+    for t, percent in ((1, None), (3, 100)):
         run.advance(t)
         names = ("mean_radio_on", "most_radio_on", "battery_days", "first_empty")
-        assert [measure(name, Moment(run, 0, 0, {})) for name in names] == [percent, percent, 0, "nobody"]
+        assert [measure(name, Moment(run, 0, 0, {})) for name in names] == [percent, percent, None, None]
 
 
 def test_a_parameter_with_the_name_of_a_battery_measure_keeps_its_meaning():

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 import ringcast
-from backend.lessons.measures import Moment, _healing_s
+from backend.lessons.measures import Moment, measure
 from engine.core.declare import Layer
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.protocols.flooding import FLOOD, FLOODING
@@ -70,7 +70,7 @@ def test_a_protocol_with_only_a_lower_judge_has_the_time_of_that_layer_but_no_he
         None,
         10,
     )
-    assert _healing_s(Moment(run, 0.0, 0.0, run.counts)) == 10
+    assert measure("healing", Moment(run, 0.0, 0.0, run.counts)) is None
     for metric in OF_ALL_LAYERS:
         assert (moment_of(Results(run), metric) or {}).get("from_s") is None
         assert not null_is_unhealed(metric, run.protocol)
