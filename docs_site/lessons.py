@@ -1,10 +1,11 @@
-"""Generates the manual's lists of lessons and exercises, with links that open them in the web UI."""
+"""Generates the manual's lists of lessons and exercises, with links that open them in the web UI, and of measures."""
 
 from itertools import takewhile
 from pathlib import Path
 
 from backend.lessons import FOLDER, exercise_titles
 from backend.lessons.document import LessonFile
+from backend.lessons.measures import MEASURES, vocabulary
 from backend.lessons.play import Player
 from backend.lessons.subjects import SUBJECTS
 from docs_site import picture
@@ -26,6 +27,15 @@ def exercises() -> str:
         for x in exercise_titles()
     )
     return table(("exercise", "task", "name for `--exercise`"), rows)
+
+
+def measures() -> str:
+    """A table of the measures that lessons can use."""
+    rows = (
+        (f"`{name}`", meaning, MEASURES[name].absence if name in MEASURES else "")
+        for name, meaning in vocabulary().items()
+    )
+    return table(("measure", "meaning", "has no value if"), rows)
 
 
 def _card(number: int, path: Path) -> tuple[str, str]:

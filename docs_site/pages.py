@@ -45,6 +45,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "lessons": lessons.overview,
     "exercises": lessons.exercises,
     "licences": licences.link,
+    "measures": lessons.measures,
     "metrics": sweeps.metrics,
     "promise-bounds": promises.bounds,
     "promise-deadlines": promises.deadlines,

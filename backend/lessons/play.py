@@ -63,7 +63,7 @@ class Player:
     def play(self, rules: FormatRules) -> None:
         """Simulate the lesson from its beginning under these rules, and discard what an earlier call has found."""
         lesson = self.file
-        self._format, self._texts = rules, Texts(lesson)
+        self._format, self._texts = rules, Texts(lesson, self.warnings)
         self.warnings.clear()
         self.document: dict[str, Any] = {}
         self.runs: list[Run] = []
@@ -281,7 +281,7 @@ class Player:
         reorders = breaks_fifo(solution_run)
         self.challenge = Challenge(
             less_is_better=direction != "most",
-            best=solution_result,
+            best=solution_result.model_copy(update={"is_solution": True}),
             solution=public_scenario(as_document(solution_run.scenario)),
             reorders=reorders,
             hides_closing_text=reorders or self._format.hides_closing_text,

@@ -53,7 +53,7 @@ def test_lesson_16_describes_its_own_runs():
     assert all(step["wrong"] == step["missed"] == 0 for step in player.seen)
     assert tree["mean_radio_on"] < flood["mean_radio_on"] / 2
     assert 1 < tree["battery_days"] / flood["battery_days"] < 1.5
-    assert tree["first_empty"] == "H"
+    assert tree["first_empty"].ids == ("H",)
     assert rare_tree["battery_days"] < rare_flood["battery_days"]
     # A CC2420 draws 18.8 mA to receive, and nearly as much to send.
     assert tree["battery_days"] == pytest.approx(2500 / 18.8 / 24 / (tree["most_radio_on"] / 100), rel=0.08)

@@ -53,13 +53,15 @@ def test_a_lesson_quotes_the_healing_time_of_the_report(loss, more):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("until", "loss", "more", "end_s"),
-    [("healing > 20", 0.1, "", 162.15), ("healing = 0 and time >= 12", 0, MOVE, 22)],
+    [("healing > 20", 0.1, "", 164.75), ("healing = 0 and time >= 12", 0, MOVE, 22)],
     ids=["relapse", "move"],
 )
-def test_a_step_that_would_wait_in_vain_ends_as_in_2_6_0_with_a_warning(until, loss, more, end_s):
-    """The times are those of Ringcast 2.6.0."""
+def test_a_step_that_would_wait_in_vain_ends_with_the_measure_of_2_6_0_and_a_warning(
+    until, loss, more, end_s
+):
+    """Ringcast 2.6.0 also ended the second step at 22 s, but the first at 162.15 s, while the relapse still lasted."""
     player = played(until, loss, more)
-    assert player.runs[0].now == end_s
+    assert (player.runs[0].now, player.seen[-1]["wrong"]) == (end_s, 0)
     assert "`healing` counts relapses" in player.warnings[0]
 
 
