@@ -38,7 +38,7 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         run = await _fork_of_run(session)
         earlier_scenario = run.scenario
         index = give(run)  # before the fork, because the command may be refused
-        await _go_on(session, run, lambda: main.branches.fork(earlier_scenario, run.now))
+        await _go_on(session, run, lambda: main.branches.fork(earlier_scenario, run.now, by_command=True))
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # let other tasks run, because each stage is slow on a large network

@@ -142,12 +142,13 @@ class Branches:
         self._leave_for(self.redoable())
         self.undone.pop()
 
-    def fork(self, scenario: Settled, t: float) -> None:
-        """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO."""
-        ancestor = self.current
-        self.switch(
-            Branch(scenario, t, len(scenario.events), ancestor, ancestor.curves.until(t), ancestor.log[:])
-        )
+    def fork(self, scenario: Settled, t: float, *, by_command: bool = False) -> None:
+        """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO.
+
+        `by_command`: the branch's first command has caused the fork, so one undo takes back both.
+        """
+        ancestor, own = self.current, len(scenario.events) + by_command
+        self.switch(Branch(scenario, t, own, ancestor, ancestor.curves.until(t), ancestor.log[:]))
         # Follow the links to earlier branches for MAX_UNDO steps, and cut the chain there.
         for _ in range(MAX_UNDO):
             if ancestor.before is None:

@@ -128,7 +128,10 @@ class Fork(Strict):
 
 
 class Undo(Strict):
-    """Remove the latest command from the scenario and return to the moment before it, or take back a fork."""
+    """Remove the latest command from the scenario and return to the moment before it, or take back a fork.
+
+    A command that was given in the past is taken back together with its fork.
+    """
 
     type: Literal["undo"]
     ref: Ref

@@ -2675,12 +2675,14 @@ export interface RestartAsked {
 export interface Result {
   /** refused: it has ended and not reached the goal; other run: not one of the challenge */
   state: 'open' | 'solved' | 'refused' | 'other run';
-  /** the value of the measure that counts */
-  value: number;
+  /** the value of the measure that counts; null: it has none */
+  value: number | null;
   /** the value with its unit */
   text: string;
   /** why it was refused, or is another run; **bold** and `code` as in Markdown */
   reason: string;
+  /** the attempt has the commands of the lesson's solution, perhaps at other times */
+  is_solution: boolean;
 }
 
 /** A copy that jumps from the position `start` to `goal`, and must serve the interval from `start` to `end`. */
@@ -3686,7 +3688,7 @@ export interface Unavailable {
   protocols: Record<string, Obstacle>;
 }
 
-/** Remove the latest command from the scenario and return to the moment before it, or take back a fork. */
+/** Remove the latest command from the scenario and return to the moment before it, or take back a fork. A command that was given in the past is taken back together with its fork. */
 export interface Undo {
   type: 'undo';
   /** chosen by the browser, repeated in the answer */

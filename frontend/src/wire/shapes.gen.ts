@@ -428,7 +428,7 @@ export const SHAPES = {
 
   RestartAsked: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}, "token": "string"},
 
-  Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
+  Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": {"any": ["number", "null"]}, "text": "string", "reason": "string", "is_solution": "boolean"},
 
   RingCopy: {"t": "number", "sender": "number", "receiver": "number", "start": "number", "goal": "number", "end": "number", "parent": "number", "replaces": "number", "length": "number", "next": "number", "jumps": {"list": "Jump"}, "more_jumps": "number", "is_farthest": "boolean", "fault": {"is": ["", "goal-outside", "left", "overlap"]}, "passed": {"list": "number"}},
 

@@ -143,7 +143,8 @@ class Machine(RuleBasedStateMachine):
         self.do(time_controls.seek(self.session, t))
         events = tuple(event for event in self.line.events if event[0] <= t)
         self.do(edits.command(self.session, COMMANDS[first]) if first else edits.fork(self.session))
-        self.enter(Line((*events, (t, first)) if first else events, t, len(events), self.line))
+        events += ((t, first),) if first else ()
+        self.enter(Line(events, t, len(events), self.line))
         self.undone = []
         for letter in more:
             self.wait()

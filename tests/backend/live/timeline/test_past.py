@@ -181,11 +181,11 @@ def test_a_command_given_after_seeking_back_creates_a_branch_unless_the_command_
         assert viewer.all("branches") == []
         assert viewer.command(2, do="fail-node", node="2")["index"] == 1
         run = viewer.all("run")[-1]
-        assert (run["t"], run["present"], run["undoable"]) == (10.0, None, 2)
+        assert (run["t"], run["present"], run["undoable"]) == (10.0, None, 1)
         assert viewer.mirror.columns[0][2] & 1 == 0
         assert viewer.all("document")[-1]["events"] == [{"t": 10.0, "do": "fail-node", "node": "2"}]
-        assert moment(ask(viewer, "undo", 3))[0] == 10.0
-        assert moment(ask(viewer, "undo", 4)) == moment(now), "back from the fork"
+        assert moment(ask(viewer, "undo", 3)) == moment(now), "one action, so one undo"
+        assert moment(ask(viewer, "redo", 4)) == moment(run)
 
 
 @pytest.mark.parametrize("t", [30.0, 30.03])
