@@ -26,6 +26,8 @@ export interface Scene {
   banded?: boolean
   /** A single ring leaves this much of its box free on the right, px. */
   beside?: number
+  /** The height of the upper corners that the web UI covers, px. */
+  covered?: number
   /** The room for it, px. */
   box: Box
 }
@@ -108,6 +110,8 @@ export interface Drawing {
   aside?(avoid: readonly Point[]): Seat[]
   /** Lines and areas below the nodes. With `hasArcs`, the shortcuts of a ring recede. With `hasLeases`, it marks no wrong nodes. */
   paintGround(ctx: CanvasRenderingContext2D, hasArcs?: boolean, hasLeases?: boolean): void
+  /** The numbers of a ring, without those that one of the `labels` would cover. */
+  paintNumbers?(ctx: CanvasRenderingContext2D, labels: readonly Box[]): void
   /** Lines and areas that belong to some nodes. A ring returns its lines, so that texts can avoid them. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): readonly Curve[] | void
   /** Returns the curve between two seats; default: a straight line. */

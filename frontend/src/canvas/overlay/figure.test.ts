@@ -1,12 +1,16 @@
 /** Tests the layout and the hit testing of the ring and the tree, also with failures and partitions. */
 import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
+import type { Box } from '../../util/box'
 import { minBy } from '../../util/lists'
 import { UNMARKED } from '../named'
+import { Paths } from '../paths'
+import { boxAround, overlap } from '../room'
 import { SvgContext } from '../svg'
 import type { Point } from '../types'
 import { along, apart, distanceToCurve } from './curve'
 import { Figure } from './figure'
+import { paintGround, paintLive } from './painter'
 import { RING } from './ring'
 import { DAMAGES, example, failNode, sceneOf } from './ringFixture'
 import { routeAlong } from './traffic'
@@ -217,6 +221,26 @@ it('a ring without names marks each subscriber once, and a click on the mark sel
   expect(discs.map(({ x, y }) => figure.pick({ x: x + 1, y: y + 1 }, 'mouse')?.hit)).toEqual(
     expect.arrayContaining(subscribers.map((node) => ({ node }))),
   )
+})
+
+it('writes no label of a large ring over another label or a number', () => {
+  vi.stubGlobal('Path2D', Object)
+  const figure = new Figure(RING, { ...sceneOf(example(210), 683, 355), banded: true })
+  for (let node = 0; node < 210; node += 7) {
+    const ctx = new SvgContext(683, 355)
+    const boxes: Box[] = []
+    ctx.measureText = (text) => ({ width: 6 * text.length }) as TextMetrics
+    ctx.strokeText = () => undefined
+    ctx.fillText = (text, x, y) => void boxes.push(boxAround({ x, y }, 2.5 * text.length, 5))
+    const paths = Object.defineProperty(new Paths(), 'publisher', { value: node })
+    const focus = { node: (node + 1) % 210, link: -1, hoveredNode: -1, hoveredLink: -1, publisher: node }
+    const pen = ctx as unknown as CanvasRenderingContext2D
+    paintGround(pen, figure)
+    paintLive(pen, figure, paths, focus, { now: 0, speed: 1, reducedMotion: false })
+    expect(boxes.length).toBeGreaterThan(5)
+    const covering = boxes.filter((box, k) => boxes.slice(0, k).some((other) => overlap(box, other)))
+    expect(covering, `node ${node}`).toEqual([])
+  }
 })
 
 it('draws a copy for a switched-off node from its sender in the tree', () => {

@@ -271,8 +271,8 @@ export class Marks {
     return marks
   }
 
-  /** Paints all marks and their labels, and returns the room that names and labels have taken. */
-  paint(ctx: CanvasRenderingContext2D, focus: Focus): Box[] {
+  /** Paints all marks and their labels, and returns the room that they have taken. `written` gets the labels' boxes. */
+  paint(ctx: CanvasRenderingContext2D, focus: Focus, written: Box[] = []): Box[] {
     const { theme } = this.scene
     const marks = this.marksFor(focus)
     for (const mark of marks) this.paintMark(ctx, mark)
@@ -292,7 +292,7 @@ export class Marks {
       const label = this.clearOfNames(seat, usual, width)
       return { ...label, seat, ink, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
     })
-    for (const label of apart(wanted, 13 * theme.scale)) {
+    for (const label of apart(wanted, 13 * theme.scale, written)) {
       if (this.named && !this.isBeside(label.seat, label, label.width)) {
         const box = boxAround(label, label.width / 2, 6 * theme.scale)
         paintLeader(ctx, theme, { ...label.seat, r: this.radius }, box, theme.color.ink)

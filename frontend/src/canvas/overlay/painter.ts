@@ -81,16 +81,19 @@ export function paintLive(
   paintRoute(ctx, figure, route)
   ctx.globalAlpha = 1
   sketch?.below(ctx, sheetOf(figure, sketch))
-  const taken = figure.marks.paint(ctx, shown)
+  const written: Box[] = []
+  const taken = figure.marks.paint(ctx, shown, written)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   paintLossSigns(ctx, figure.scene.theme, figure.lossyLines(marked.lossy), figure.sign)
   for (const { link: k, curve } of failed)
     if (isCut(figure.scene, k)) taken.push(boxAround(along(curve, 0.5), figure.sign))
   for (const v of new Set([hoveredNode, ...pointed, node])) {
-    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher && !figure.hasLeases)
+    paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher && !figure.hasLeases, written)
     lines.push(...tiesOf(figure, v))
   }
+  figure.drawing.paintNumbers?.(ctx, written)
+  taken.push(...written)
   if (sketch)
     taken.push(...sketch.above(ctx, sheetOf(figure, sketch), [...taken, ...(figure.drawing.texts ?? [])]))
   return { hops, taken, lines }
@@ -141,13 +144,14 @@ function tiesOf(figure: Figure, node: number): Curve[] {
   return seats.map((seat, k) => straight(seat, seats[(k + 1) % seats.length]!))
 }
 
-/** Paints rings around the seats of a node, the lines between these seats, and its labels. */
+/** Paints rings around the seats of a node, the lines between these seats, and its labels, which avoid those `written`. */
 function paintOutlines(
   ctx: CanvasRenderingContext2D,
   figure: Figure,
   node: number,
   width: number,
   publishes: boolean,
+  written: Box[],
 ): void {
   const { drawing, marks, scene } = figure
   const own = figure.seatsOf(node)
@@ -174,6 +178,8 @@ function paintOutlines(
   // The publisher's caption begins with its name.
   const names = publishes ? [] : [marks.beside(first, name)]
   const labels = (scene.numbered && !isAside && drawing.labels?.(own, widthOf)) || names
-  const wanted = labels.map((label) => ({ ...label, otherY: label.y, width: widthOf(label.text) }))
-  for (const label of apart(wanted, 15 * scale)) writeLabel(ctx, scene, label)
+  const line = 15 * scale
+  const inward = (y: number): number => y + (2 * y < scene.box.top + scene.box.bottom ? line : -line)
+  const wanted = labels.map((label) => ({ ...label, otherY: inward(label.y), width: widthOf(label.text) }))
+  for (const label of apart(wanted, line, written)) writeLabel(ctx, scene, label)
 }

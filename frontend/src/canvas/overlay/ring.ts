@@ -3,7 +3,7 @@ import type { Box } from '../../util/box'
 import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
 import { setFont, strokeCurves } from '../pen'
-import { boxAround, placeShortcutWord } from '../room'
+import { boxAround, overlap, placeShortcutWord } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { straight, type Curve } from './curve'
@@ -123,9 +123,12 @@ function draw(scene: Scene): Drawing {
     },
     paintGround(ctx, hasArcs = false, hasLeases = false) {
       for (const one of rings) paintRing(ctx, scene, one, mark !== null, hasArcs, hasLeases)
+    },
+    paintNumbers(ctx, covering) {
       setFont(ctx, theme, 400, font)
       ctx.fillStyle = theme.color['ink-3']
-      for (const { text, x, y } of texts) ctx.fillText(text, x, y)
+      for (const { text, x, y, box } of texts)
+        if (!covering.some((label) => overlap(label, box))) ctx.fillText(text, x, y)
     },
     paintFocus(ctx, { node: chosen, underPointer = -1 }) {
       const node = underPointer >= 0 ? underPointer : chosen
