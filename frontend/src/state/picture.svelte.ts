@@ -1,4 +1,5 @@
 /** Connects the pictures of the network and of its ring to the run, the user's input and the theme. */
+import { on } from 'svelte/events'
 import type { LegendEntry } from '../canvas/glyphs'
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
@@ -135,7 +136,18 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
     view()?.setTheme()
   })
   $effect(() => view()?.hover(shown().hovered))
-  $effect(() => view()?.select(picked.message?.shown === shown() ? picked.pointed : shown().selection))
+  // The ring of a selected node would look like the mark of the deciding node, so *Why?* shows it only for the arrow keys.
+  let hasKeys = $state(false)
+  $effect(() => {
+    const element = view()?.element
+    if (!element) return undefined
+    const stops = ['focus', 'blur', 'keyup'].map((type) =>
+      on(element, type, () => (hasKeys = element.matches(':focus-visible'))),
+    )
+    return () => stops.forEach((stop) => stop())
+  })
+  const selection = $derived(ui.why === null || hasKeys ? shown().selection : null)
+  $effect(() => view()?.select(picked.message?.shown === shown() ? picked.pointed : selection))
   // As a text, the list changes only when its nodes do, so that not every new state causes a repaint.
   const waiting = $derived(shown().state?.waiting.join('\n'))
   $effect(() => {
