@@ -10,7 +10,9 @@ import { comparison } from '../state/comparison.svelte'
 import { legendOf } from '../state/legend'
 import { ui } from '../state/openPanels.svelte'
 import { shownMaps } from '../state/picture.svelte'
+import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
+import { joined } from '../story/status'
 import { overlayOf } from '../structure/overlayOf'
 import { panes } from '../structure/panes.svelte'
 import { clock, plural } from '../util/format'
@@ -35,11 +37,14 @@ const sourceOf = (): CaptionSource =>
   ui.why !== null ? 'why' : sketches.current && sketches.current === sketches.preview ? 'preview' : 'story'
 
 /** Returns the words about what the maps draw. The introduction has no story line. */
-const captionOf = (): Caption =>
-  captionFrom(sourceOf()) ?? {
-    title: run.scenario?.name || run.protocol?.title || 'Ringcast',
-    text: '',
-  }
+function captionOf(): Caption {
+  const [source, story] = [sourceOf(), captionFrom('story')]
+  const drawn = captionFrom(source)
+  // Nobody has asked for the preview that follows a fault, so the picture is still about the fault.
+  if (story && drawn && source === 'preview' && previewing.isLive)
+    return { ...drawn, title: story.title, text: joined(story.text, drawn.title) }
+  return drawn ?? { title: run.scenario?.name || run.protocol?.title || 'Ringcast', text: '' }
+}
 
 function panelOf(map: Block, shown: Run, { publication, receivers }: Caption): Panel {
   const name = (id: string): string => shown.name(id)
