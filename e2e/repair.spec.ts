@@ -69,9 +69,11 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
     await page.keyboard.press('Escape')
   })
 
-  await test.step('a phone names only the timers of the current step', async () => {
+  await test.step('on a phone, the name of the current step shows its timers on request', async () => {
     await page.setViewportSize({ width: 390, height: 844 })
-    await expect(chart(page).getByTestId('timers')).toHaveText([/^leases every/])
+    await expect(chart(page).getByTestId('timers')).toHaveText(['Routes'])
+    await chart(page).getByTestId('timers').focus()
+    await expect(tip).toContainText('Leases every 10 s')
     await page.setViewportSize({ width: 1440, height: 900 })
     await expect(chart(page).getByTestId('timers')).toHaveCount(4)
   })

@@ -60,6 +60,7 @@ export class OverlayView extends Picture<OverlayOptions> {
   private wantedParts = ''
   private connecting = false
   private banded = false
+  private covered = 0
   /** The room that the layer in the band needs beside the ring, px; undefined: it does not affect the layout. */
   private beside: number | undefined
   /** What may be drawn in the band of a ring. The stretches come first, if they have anything to show. */
@@ -114,6 +115,12 @@ export class OverlayView extends Picture<OverlayOptions> {
   /** Sets whether a ring with numbered positions leaves room for a band of arcs. */
   setBanded(banded: boolean): void {
     this.banded = banded
+    this.stale.drawing = true
+  }
+
+  /** Sets the height of the upper corners that the web UI covers, px. */
+  setCovered(height: number): void {
+    this.covered = height
     this.stale.drawing = true
   }
 
@@ -343,6 +350,7 @@ export class OverlayView extends Picture<OverlayOptions> {
       numbered: this.details.positions,
       banded: (this.banded || this.beside !== undefined) && this.details.positions,
       beside: this.beside ?? 0,
+      covered: this.covered,
       box: {
         left: x + PADDING,
         top: y + PADDING,

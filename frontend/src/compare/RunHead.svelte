@@ -222,6 +222,12 @@
     flex: none;
     padding: 0 var(--inset);
   }
+  /* The maps need the height for their names. */
+  @media (max-height: 760px) {
+    .chart {
+      --low-chart: 107px;
+    }
+  }
   .who {
     min-width: 0;
     position: relative;

@@ -61,7 +61,8 @@
   )
   const hasTimers = $derived(width >= WITH_TIMERS && !leases.length)
   const old = $derived(rows.length === 1 ? leaving?.old : null)
-  const leading = $derived(steps && leadingRow(rows, steps))
+  /** Without room for the timers, the name of this step shows its timers on request. */
+  const leading = $derived(steps && !hasTimers && !leases.length && leadingRow(rows, steps))
   const earlier = $derived(steps && earlierNote(steps, origin))
   const stretches = $derived(
     (steps ? stretchesOf(steps, from_s > 0) : []).filter(
@@ -105,7 +106,8 @@
           <div role="columnheader" class="name">
             <span class="aloud">Step</span>
             {#if earlier}
-              <button class="note key ellipsis" {...tip.on(() => ({ lines: [earlier?.explanation ?? ''] }))}>
+              <i class="swatch"></i>
+              <button class="note ellipsis" {...tip.on(() => ({ lines: [earlier?.explanation ?? ''] }))}>
                 {hasPhrases ? earlier.text : 'earlier errors'}
               </button>
             {/if}
@@ -117,15 +119,20 @@
           {/if}
         </div>
         {#each rows as row, k (row.layer)}
+          {const title = $derived(
+            (hasPhrases ? null : of.summary?.layers[row.layer ?? -1]?.title) ?? row.phrase,
+          )}
           <div role="row" style:--row={k + 2} data-state={row.state}>
             <StepRow
               {row}
-              title={(hasPhrases ? null : of.summary?.layers[row.layer ?? -1]?.title) ?? row.phrase}
               text={steps ? periodsText(row.periods, steps, origin) : ''}
               {at}
               isMeasuring={now_s < (of.state?.measured_at ?? 0)}
               isBrief={!hasPhrases}
-            />
+            >
+              {#if row === leading && row.timers.length}<Timers {of} {row} {tip} {title} />
+              {:else}<span class="ellipsis">{title}</span>{/if}
+            </StepRow>
             {#if hasTimers && row.timers.length}
               <div role="cell" class="timers"><Timers {of} {row} {tip} /></div>
             {/if}
@@ -179,12 +186,6 @@
           <span class="ellipsis">{width >= WITH_MEANINGS ? timer.help : ''}</span>
         {/each}
       </div>
-    {:else if !hasTimers && among.some(({ layerSteps }) => layerSteps.length)}
-      <p class="leading help">
-        {#if leading?.timers.length}
-          Timers of step {(leading.layer ?? 0) + 1}: <Timers {of} row={leading} {tip} />
-        {/if}
-      </p>
     {/if}
   {/if}
   {#if tip.shown && chart}<TipBox {tip} {chart} shown={tip.shown} />{/if}
@@ -203,8 +204,11 @@
     --total: 86px;
     display: grid;
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total);
-    grid-template-rows: var(--axis) repeat(var(--rows), clamp(16px, 107px / var(--rows), 21px));
-    min-height: 124px;
+    grid-template-rows: var(--axis) repeat(
+        var(--rows),
+        clamp(16px, (var(--chart-height) - var(--axis)) / var(--rows), 21px)
+      );
+    min-height: var(--chart-height);
   }
   .explained .grid {
     min-height: 0;
@@ -274,12 +278,11 @@
     text-underline-offset: 2px;
     cursor: help;
   }
-  .key::before {
-    content: '';
-    display: inline-block;
+  /* A saved picture copies elements, but no pseudo-elements. */
+  .swatch {
+    flex: none;
     width: 16px;
-    height: 9px;
-    margin-right: 6px;
+    height: 11px;
     border: 1px solid var(--ghost);
     border-radius: 2px;
     background: repeating-linear-gradient(135deg, var(--ghost) 0 1px, transparent 1px 4px);
@@ -304,11 +307,5 @@
     align-items: center;
     column-gap: 12px;
     margin-top: 6px;
-  }
-  .leading {
-    display: flex;
-    align-items: center;
-    gap: 0.3em;
-    height: 20px;
   }
 </style>

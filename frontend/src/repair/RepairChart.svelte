@@ -1,7 +1,7 @@
 <!--
   Reserves the room for the chart of a run's repair, which is in the later script. Show it if `hasChart` holds.
-  It fills the width of its parent, and is 124 px high for up to five rows above the publications.
-  The timers have a column from the width `WITH_TIMERS` on. A narrower chart names only the current step's timers, in a line below it.
+  It fills the width of its parent, and is 124 px high, or `--low-chart`, for up to four rows above the publications.
+  The timers have a column from the width `WITH_TIMERS` on. In a narrower chart, the name of the current step shows its timers on request.
 -->
 <script lang="ts">
   import type { Run } from '../run/run.svelte'
@@ -17,7 +17,8 @@
 
 <style>
   .repair {
+    --chart-height: var(--low-chart, 124px);
     min-width: 0;
-    min-height: 124px;
+    min-height: var(--chart-height);
   }
 </style>

@@ -1,11 +1,13 @@
 <!-- Shows the cells of one step of the repair: its state and name, its periods as bars, and their sum. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Row } from './rows'
 
   interface Props {
     row: Row
-    title: string
+    /** The name of the step. */
+    children: Snippet
     /** The text form of the bars. */
     text: string
     /** Returns the position of a time as a share of the axis. */
@@ -14,7 +16,7 @@
     isMeasuring: boolean
     isBrief: boolean
   }
-  let { row, title, text, at, isMeasuring, isBrief }: Props = $props()
+  let { row, children, text, at, isMeasuring, isBrief }: Props = $props()
 
   const STATES = { correct: 'correct', current: 'current step', waiting: 'waiting' }
   const state = $derived(isMeasuring && row.state === 'correct' ? 'waiting' : row.state)
@@ -25,7 +27,7 @@
   {#if state === 'correct' && !isBrief}<span class="sign"><GlyphIcon name="ok" /></span>
   {:else if row.layer !== null}<span class="sign number">{row.layer + 1}</span>
   {:else}<span class="sign"></span>{/if}
-  <span class="ellipsis">{title}</span>
+  {@render children()}
   {#if state}<span class="aloud">, {STATES[state]}</span>{/if}
 </div>
 <div role="cell" class="plot" title={text}>

@@ -7,7 +7,8 @@
   import { timerText, type Row } from './rows'
   import type { Explanation, Tip } from './tip.svelte'
 
-  let { of, row, tip }: { of: Run; row: Row; tip: Tip } = $props()
+  /** `title`: the name of the step, which is shown instead of its timers. */
+  let { of, row, tip, title }: { of: Run; row: Row; tip: Tip; title?: string } = $props()
 
   const id = $props.id()
   const timers = $derived(row.timers)
@@ -33,12 +34,12 @@
 </script>
 
 <button
-  class={['ellipsis', row.state === 'current' && 'current']}
+  class={['ellipsis', title ? 'title' : row.state === 'current' && 'current']}
   aria-describedby={id}
   data-testid="timers"
   {...tip.on(explain)}
 >
-  {timers.map(timerText).join(', ')}
+  {title ?? timers.map(timerText).join(', ')}
 </button>
 <span {id} hidden>{lines.join(' ')}</span>
 
@@ -51,6 +52,10 @@
     text-decoration: underline dotted var(--ghost);
     text-underline-offset: 2px;
     outline-offset: 0;
+  }
+  .title {
+    color: inherit;
+    font: inherit;
   }
   .current,
   button:hover {

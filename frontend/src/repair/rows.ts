@@ -44,7 +44,7 @@ export function rowsOf(steps: RepairSteps, layers: readonly LayerStep[], skipsLo
   return [...rows, { layer: null, phrase: 'No errors', state: null, periods, total, remark, timers: [] }]
 }
 
-/** Returns the row whose timers a narrow chart names: that of the current step, or else that of the longest step. */
+/** Returns the row whose timers a narrow chart offers: that of the current step, or else that of the longest step. */
 export function leadingRow(rows: readonly Row[], { current, totals }: RepairSteps): Row | undefined {
   const longest = Math.max(...totals.layers_s)
   return rows[current ?? (longest > 0 ? totals.layers_s.indexOf(longest) : -1)]

@@ -53,7 +53,8 @@ function areaOf(figure: Figure, band: Band, beside: number, taken: readonly Box[
   const [radius, font] = [insideMarks(figure, band), fontOf(figure.scene)]
   // The numbers of the positions are wider than they are high.
   if (!beside) return ellipse(boxAround({ x: cx, y: cy }, radius - NUMBER * font, radius - font), taken)
-  const { top, bottom } = figure.scene.box
+  const { box, covered = 0 } = figure.scene
+  const [top, bottom] = [box.top + covered, box.bottom]
   const left = cx + band.outer + GAP
   return rectangle({ left, right: left + beside - GAP - 2, top, bottom })
 }

@@ -6,6 +6,7 @@
   import { onTick } from '../state/animationLoop'
   import { briefly, isFleeting, isMinor, legendOf } from '../state/legend'
   import { shownMaps } from '../state/picture.svelte'
+  import { panes } from '../structure/panes.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Popover from '../ui/Popover.svelte'
   import { media } from '../util/media.svelte'
@@ -50,7 +51,7 @@
       ? used.filter((entry) => !isMinor(entry)).map((entry) => (media.phone ? briefly(entry) : entry))
       : used,
   )
-  const leftOut = $derived(used.length - Math.min(fitting, inRow.length))
+  const leftOut = $derived(used.length - Math.min(fitting, inRow.length) + (panes.folded ? 1 : 0))
   /** Before any fault, a wide window has too many controls for a further button, so its row has a tooltip instead. */
   const opens = $derived(hasChange || media.touch || media.compact)
   const unlisted = $derived(opens ? [] : used.slice(fitting).map(([, label]) => label))
@@ -66,7 +67,9 @@
       (entry) => (end += gap + entry.getBoundingClientRect().width),
     )
     const most =
-      end <= room && inRow.length === used.length ? room : room - gap - COUNT_EM * parseFloat(fontSize)
+      end <= room && inRow.length === used.length && !(opens && panes.folded)
+        ? room
+        : room - gap - COUNT_EM * parseFloat(fontSize)
     fitting = ends.filter((one) => one <= most).length
   }
 </script>
@@ -90,6 +93,7 @@
             <GlyphIcon name={glyph} size={16} />{label}
           </li>{/each}
       </ul>
+      {#if panes.folded}<p><b>Virtual ring:</b> {panes.folded}</p>{/if}
     </Popover>
   {/if}
 </div>
@@ -121,6 +125,10 @@
   }
   li + li {
     margin-top: 6px;
+  }
+  p {
+    max-width: 26em;
+    margin-top: 10px;
   }
   /* It keeps its width, so that it can be measured. */
   .out {

@@ -97,6 +97,8 @@
     // With room for the walk around the tree, a held unfolding leaves the nodes where they take the clicks.
     if (panes.holdsUnfolding) return { top: 110, right: 88, bottom: 88, left: 88 }
     const side = (nodes <= 40 ? 44 : 26) - (media.compact ? 8 : 0)
+    // The chart of a compared run, or the ring on a phone, leaves the map little height.
+    if (comparison.compares || panes.stacks) return { top: 20, right: side, bottom: 22, left: side }
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
 

@@ -88,6 +88,8 @@
   }
 
   const split = $derived(unfolding ? unfolding.place !== 'whole' : pane === 'both')
+  /** On a phone, two pictures side by side would be narrower than these are high. */
+  const upright = $derived(height > (panes.stacks ? 0.75 : 1) * width)
   const hasMap = $derived(pane !== 'overlay' || unfolding !== null)
   const hasStructure = $derived(pane !== 'network' || unfolding !== null)
   const visible = (): (TopologyView | OverlayView)[] =>
@@ -120,7 +122,7 @@
 </script>
 
 <div
-  class={['pictures', split && 'split', height > width && 'upright', glides && 'glides', holds && 'held']}
+  class={['pictures', split && 'split', upright && 'upright', glides && 'glides', holds && 'held']}
   data-pane={pane}
   data-swap={unfolding && (progress <= HALFWAY ? 'network' : 'overlay')}
   data-place={unfolding?.place}

@@ -68,7 +68,7 @@
   const room = $derived(
     stageHeight - Math.max(0, belowHeight - LEGEND) + (introduction.chapter ? LENT_TO_CHART : 0),
   )
-  const layout = $derived(repairs ? repairLayout(stageWidth, room, ui.presenting) : null)
+  const layout = $derived(repairs ? repairLayout(stageWidth, room, ui.presenting, panes.stacks) : null)
   /** The line about the steps of compared runs needs room to wrap. */
   const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair))
   /** Without a chart, the introduction keeps its row. */

@@ -15,3 +15,7 @@ it.each([
     expect(layout.height).toBeLessThan(height / 2)
   },
 )
+
+it('leaves the room of the chart to two pictures one above the other', () => {
+  expect(repairLayout(390, 710, false, true).chart).toBeNull()
+})

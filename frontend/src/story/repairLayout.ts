@@ -10,7 +10,7 @@ export interface RepairLayout {
   height: number
 }
 
-const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 146]
+const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 130]
 /** Up to this width, the story needs more lines, px. */
 const NARROW_STORY = 560
 /** Up to this width of the stage, a title needs two lines, px. */
@@ -19,13 +19,20 @@ const PHONE = 412
 const MARGINS = 60
 /** The least room that the pictures and their legend keep, px. */
 const PICTURES = 300
+/** The same for two pictures one above the other, px. */
+const STACKED_PICTURES = 500
 
 /** Returns the layout for a stage of this size in px. It depends on nothing that changes while a repair runs. */
-export function repairLayout(width: number, height: number, presenting: boolean): RepairLayout {
+export function repairLayout(
+  width: number,
+  height: number,
+  presenting: boolean,
+  stacks = false,
+): RepairLayout {
   const room = width - MARGINS
   const isLarge = presenting && height >= 2 * PICTURES && width >= 900
   const leastStory = isLarge ? 540 : 390
-  const fits = (row: number): boolean => height - row >= PICTURES
+  const fits = (row: number): boolean => height - row >= (stacks ? STACKED_PICTURES : PICTURES)
   if (room >= leastStory + NARROWEST_CHART) {
     const least = room - leastStory >= WITH_TIMERS ? WITH_TIMERS : 0
     const share = Math.min(WIDEST_CHART, Math.max(least, 0.55 * room))

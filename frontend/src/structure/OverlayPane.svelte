@@ -9,6 +9,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { describePicture, followPage, inputOf, paintRun } from '../state/picture.svelte'
   import Lazy from '../ui/Lazy.svelte'
@@ -17,6 +18,7 @@
   import { hidesArcs } from './hidesArcs'
   import PaneFrame from './PaneFrame.svelte'
   import { countOf, panes } from './panes.svelte'
+  import { HEADING, ringTakesHeading } from './ringTakesHeading'
 
   interface Props {
     /** `shown` and `name` stay the same. */
@@ -77,7 +79,6 @@
   const partitioned = $derived(!connecting && !shown.hunting && (shown.summary?.parts.length ?? 0) > 1)
   const caption = $derived((partitioned && structure.partitioned) || structure.caption)
   const hint = $derived.by(() => {
-    if (remark) return remark
     if (band && !ui.parts) return band.hint
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
@@ -90,6 +91,22 @@
       return banded ? `${structure.hint} Point at a node to see its shortcuts.` : structure.hint
     return `${size}. ${banded ? 'Point at a node to see its shortcuts.' : 'The grey arcs are shortcuts.'}`
   })
+
+  let paneSize = $state.raw<[number, number]>([0, 0])
+  /** Several rings need the corners. The introduction and lessons have no legend for the hint. */
+  const isOneRing = $derived(name === 'ring' && (shown.summary?.parts.length ?? 0) < 2)
+  const folds = $derived(
+    isOneRing &&
+      panes.shown === 'both' &&
+      !(ui.parts || ui.presenting || introduction.chapter || comparison.compares) &&
+      ringTakesHeading(...paneSize, panes.stacks),
+  )
+  $effect(() => view?.setCovered(folds && !panes.stacks ? HEADING : 0))
+  $effect(() => {
+    if (!folds) return undefined
+    panes.folded = [panes.stacks && remark, hint].filter(Boolean).join(' ')
+    return () => (panes.folded = '')
+  })
 </script>
 
 <PaneFrame
@@ -97,7 +114,9 @@
   {label}
   title={structure.title}
   count={panes.shown === 'overlay' ? countOf(shown) : ''}
-  {hint}
+  hint={(!folds && remark) || hint}
+  corner={folds ? (panes.stacks ? '' : remark) : null}
+  bind:size={paneSize}
   round={name === 'ring' && !ui.shows('positions')}
   brief={band && !ui.parts ? band.brief : ui.shows('positions') ? size : ''}
   onfit={zoomed ? () => view?.fit() : null}

@@ -21,6 +21,9 @@
     hidden?: boolean
     /** The picture leaves its corners empty, so that a short title may stand in one of them. */
     round?: boolean
+    /** The picture takes the row too. The title and this text stand in a corner, and the hint is only a tooltip. */
+    corner?: string | null
+    size?: [width: number, height: number]
     children: Snippet
   }
   let {
@@ -33,6 +36,8 @@
     onfit,
     hidden = false,
     round = false,
+    corner = null,
+    size = $bindable([0, 0]),
     children,
   }: Props = $props()
 
@@ -43,16 +48,26 @@
   const fitting = $derived(heights.findIndex((height) => height + OVERHANG <= rowHeight))
 </script>
 
-<section class={['pane', kind, round && !count && !hint && 'round']} aria-label={label} {hidden}>
+<section
+  class={['pane', kind, round && !count && !hint && 'round', corner !== null && 'folded']}
+  aria-label={label}
+  {hidden}
+  style:--corner="{(size[0] - size[1]) / 2}px"
+  bind:clientWidth={null, (width) => (size = [width ?? 0, size[1]])}
+  bind:clientHeight={null, (height) => (size = [size[0], height ?? 0])}
+>
   <p class="caption" bind:clientHeight={rowHeight}>
-    <b>{title}</b>
+    <b title={corner === null ? null : hint}>{title}</b>
     {#if count}<b class="count" data-testid="count">{count}</b>{/if}
-    <span class="hints">
-      {#each [hint, brief] as text, k (k)}
-        <span class={{ unseen: k !== fitting }} bind:clientHeight={heights[k]}>{text}</span>
-      {/each}
-    </span>
+    {#if corner === null}
+      <span class="hints">
+        {#each [hint, brief] as text, k (k)}
+          <span class={{ unseen: k !== fitting }} bind:clientHeight={heights[k]}>{text}</span>
+        {/each}
+      </span>
+    {/if}
   </p>
+  {#if corner}<p class="corner">{corner}</p>{/if}
   <div class="area">{@render children()}</div>
   {#if onfit}
     <button class="tool" title="Show everything (0)" onclick={onfit}><Icon name="fit" small />Fit</button>
@@ -106,10 +121,26 @@
   :global(.split:not([data-swap])) > .round > .area {
     top: var(--ring-top, var(--title));
   }
-  .round > .caption {
+  :global(.split:not([data-swap])) > .folded > .area {
+    top: 0;
+  }
+  :is(.round, .folded) > .caption,
+  .corner {
     position: relative;
     z-index: 1;
     pointer-events: none;
+  }
+  .folded b {
+    pointer-events: auto;
+    cursor: help;
+  }
+  .corner {
+    width: var(--corner);
+    margin-top: -10px;
+    padding: 0 8px 0 var(--inset);
+    color: var(--ink-3);
+    font-size: 13px;
+    line-height: 1.25;
   }
   .tool {
     position: absolute;

@@ -8,11 +8,14 @@ import { introduction } from '../state/introduction.svelte'
 import { ui, type Pane } from '../state/openPanels.svelte'
 import { shownRoutes } from '../state/shownRoutes.svelte'
 import { embedding, showsPanel } from '../util/embedding'
+import { media } from '../util/media.svelte'
 import { overlayOf } from './overlayOf'
 
 class Panes {
   /** Two pictures would be too small to read. The stage measures this. */
   cramped = $state(false)
+  /** How to read the ring, while the ring has the room of that text. The legend shows it on request. */
+  folded = $state('')
 
   /** The structures of the shown runs. There are none while a poll is answered on the map. */
   private readonly structures = $derived(
@@ -42,6 +45,16 @@ class Panes {
     const pane = ui.pane ?? this.usual()
     return ui.placing && pane === 'overlay' ? 'network' : pane
   })
+
+  /** The user wants both pictures of a run on an upright phone, where they need the height to stand one above the other. */
+  readonly stacks = $derived(
+    ui.pane === 'both' &&
+      media.phone &&
+      !media.flat &&
+      !comparison.compares &&
+      !introduction.chapter &&
+      this.structures.length > 0,
+  )
 
   /** A lesson's step holds the unfolding halfway, until the user chooses a picture. */
   readonly holdsUnfolding = $derived(

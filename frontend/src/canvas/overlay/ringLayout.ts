@@ -16,7 +16,7 @@ const HALO_OUTSIDE = 6
 /** The band's usual and least share of the radius that the ring and its band have together, and its largest width, px. */
 const [BAND, NARROW_BAND, WIDEST_BAND] = [0.22, 0.13, 80]
 
-/** The lanes of leases may share so much room with the halos, px. */
+/** The lanes may share so much room with the halos, if the names need it, px. */
 const SHARED = 4
 
 /** The font of the positions' numbers, px; 0: none are written. */
@@ -97,7 +97,7 @@ export function circleIn(
     const usual = Math.min(BAND * outer, WIDEST_BAND * scene.theme.scale)
     // The names of the nodes matter more than the width of the lanes.
     const widths = [usual, (usual + NARROW_BAND * outer) / 2, NARROW_BAND * outer].filter((w) => w <= usual)
-    if (scene.beside) widths.push(NARROW_BAND * outer - SHARED)
+    widths.push(NARROW_BAND * outer - SHARED)
     const inner = outer - (widths.find((width) => markOn(radiusWithin(outer - width))) ?? usual)
     const g = circle(radiusWithin(inner))
     return { g, band: { g, inner, outer } }
