@@ -8,6 +8,9 @@ A computation needs no code for this queue, because every run calls the queue be
 (`engine.core.pause_points`). There, a watcher's computation pauses while the owner has a question, or while the watchers
 have used up their share of the processor. A computation that nobody waits for any more ends there.
 
+Watchers who ask the same question share one computation. Each of them waits for a turn, the first turn starts the
+computation, and it continues until the last of them has left. The owner never waits for a watcher's computation.
+
 The queue refuses a question that cannot be answered within `Settings.answer_s`, without waiting for its thread. A late
 question never ends a session process. Only a thread that never reaches the next slice counts as hanging.
 """
@@ -27,7 +30,7 @@ from backend.errors import Refusal
 from backend.live.playback.clock import Load, cpu_time
 from backend.system import awake
 from engine.core.errors import ScenarioError
-from engine.core.pause_points import checking
+from engine.core.pause_points import CHECK, checking
 
 T = TypeVar("T")
 
@@ -94,12 +97,21 @@ class _Dropped(BaseException):
 class _Computation:
     """The state that a worker thread shares with the event loop."""
 
-    asker: Asker
+    work: Callable[[], Any]
+    is_for_owner: bool
+    askers: list[Asker] = field(default_factory=list)
+    """The senders who still wait for the result."""
+    task: asyncio.Future[asyncio.Task[Any]] = field(default_factory=asyncio.Future)
+    """The task that has got the first turn, and that returns the result."""
     is_started: bool = False
     is_dropped: bool = False
     charged_until: float = 0.0
     """The thread's CPU time at the latest check."""
     next_check: float = 0.0
+
+    def is_run_by(self, task: asyncio.Task[Any]) -> bool:
+        """Whether this task has got the first turn."""
+        return self.task.done() and not self.task.cancelled() and self.task.result() is task
 
 
 class QuestionQueue:
@@ -110,18 +122,36 @@ class QuestionQueue:
         self.hangs = False  # a worker thread cannot be stopped
         self._locks: WeakValueDictionary[Hashable, asyncio.Lock] = WeakValueDictionary()
         self._tasks: set[asyncio.Task[Any]] = set()
+        self._shared: dict[Hashable, _Computation] = {}
         self._of_owner = 0  # the owner's computations, including those that wait
         self._earned_at = -inf  # when the watchers will have earned the CPU time that they have used
 
-    async def compute(self, work: Callable[[], T], known: Callable[[], T | None] = lambda: None) -> T:
+    async def compute(
+        self, work: Callable[[], T], known: Callable[[], T | None] = lambda: None, key: Hashable = None
+    ) -> T:
         """Return the result of `work` from a worker thread, or that of `known` as soon as it is not None.
 
+        Watchers who wait with the same `key` at the same time get one result, from the latest `work` before its start.
         Raises what `work` raises, or Refusal or ScenarioError if the question is given up.
         """
         if (answer := known()) is not None:
             return answer
         asker = current_asker()
-        return await self._while_wanted(asker, self._compute(asker, work), known)
+        key = object() if key is None or asker.is_owner else key
+        computation = self._shared.setdefault(key, _Computation(work, asker.is_owner))
+        if not computation.task.done():
+            computation.work = work
+        computation.askers.append(asker)
+        try:
+            result: T = await self._while_wanted(asker, self._join(asker, computation), known)
+            return result
+        finally:
+            computation.askers.remove(asker)
+            if not computation.askers:
+                del self._shared[key]
+                # This also keeps a turn that comes at this very moment from starting the computation.
+                if not computation.task.cancel():
+                    computation.task.result().cancel()
 
     async def read(self, lane: Hashable, ask: Callable[[], Awaitable[T]]) -> T:
         """Return the result of `ask`, which occupies the event loop. The owner waits for at most one watcher."""
@@ -143,7 +173,7 @@ class QuestionQueue:
             try:
                 return action(*arguments)
             finally:
-                self._charge(asker, cpu_time() - start)
+                self._charge(asker.is_owner, cpu_time() - start)
 
         return call
 
@@ -203,67 +233,92 @@ class QuestionQueue:
                 raise busy() from None
             yield
 
-    async def _compute(self, asker: Asker, work: Callable[[], T]) -> T:
-        """Call `work` in a worker thread when it is the asker's turn. If cancelled, hold the lane until the thread ends."""
-        computation = _Computation(asker)
+    async def _join(self, asker: Asker, computation: _Computation) -> Any:
+        """Return the result of a computation, which starts at this asker's turn unless another asker's turn is earlier."""
+        if not computation.task.done():
+            turn = self._spawn(self._compute(asker, computation))
+            try:
+                await asyncio.wait([turn, computation.task], return_when=asyncio.FIRST_COMPLETED)
+            finally:
+                if not computation.is_run_by(turn):
+                    turn.cancel()
+            if not computation.task.done():
+                return turn.result()  # raises the refusal of a turn that has not come in time
+        task = computation.task.result()
+        await asyncio.wait([task])  # unlike `await task`, this does not cancel the task when one asker leaves
+        return task.result()
+
+    async def _compute(self, asker: Asker, computation: _Computation) -> Any:
+        """Work in a worker thread when it is the asker's turn. If cancelled, hold the lane until the thread ends."""
         # A paused computation of a watcher must not hold one of the threads with which the owner seeks.
         in_thread = self._load.build if asker.is_owner else asyncio.to_thread
         self._of_owner += asker.is_owner
         try:
             async with self._turn(asker, asker.is_owner):
-                thread = self._spawn(in_thread(lambda: self._work(computation, work)))
+                if computation.task.done():
+                    return None
+                task = asyncio.current_task()
+                assert task is not None
+                computation.task.set_result(task)
+                thread = self._spawn(in_thread(lambda: self._work(computation)))
                 try:
-                    await self._hold(computation, thread)
+                    await self._hold(computation, thread, asker.answer_s)
                 except asyncio.CancelledError:
-                    await self._drop(computation, thread)
+                    await self._drop(computation, thread, asker.answer_s)
                     raise
                 return thread.result()
         finally:
             self._of_owner -= asker.is_owner
 
-    async def _hold(self, computation: _Computation, thread: asyncio.Task[Any]) -> None:
+    async def _hold(self, computation: _Computation, thread: asyncio.Task[Any], answer_s: float) -> None:
         """Wait for the thread, and count `Asker.held_s` in ticks, so that a suspension of the process is left out."""
-        asker = computation.asker
-        tick_s = min(awake.TICK_S, asker.answer_s / 20)
+        tick_s = min(awake.TICK_S, answer_s / 20)
         while not thread.done():
             await asyncio.wait([thread], timeout=tick_s)
-            if computation.is_started and (asker.is_owner or not self._of_owner):
-                asker.held_s += tick_s
+            if computation.is_started and (computation.is_for_owner or not self._of_owner):
+                for asker in computation.askers:
+                    asker.held_s += tick_s
 
-    async def _drop(self, computation: _Computation, thread: asyncio.Task[Any]) -> None:
+    async def _drop(self, computation: _Computation, thread: asyncio.Task[Any], answer_s: float) -> None:
         """End a computation at its next check, and set `hangs` if it does not get there."""
         computation.is_dropped = True
         if not computation.is_started:
             thread.cancel()
-        patience = self._spawn(awake.sleep(computation.asker.answer_s))
+        patience = self._spawn(awake.sleep(answer_s))
         await asyncio.wait([thread, patience], return_when=asyncio.FIRST_COMPLETED)
         patience.cancel()
         self.hangs |= not thread.done()
 
     # --- in worker threads
 
-    def _work(self, computation: _Computation, work: Callable[[], T]) -> T:
-        """Call `work`, whose runs check regularly whether they may continue."""
+    def _work(self, computation: _Computation) -> Any:
+        """Do the work, whose runs check regularly whether they may continue."""
         computation.is_started, computation.charged_until = True, cpu_time()
-        self._check(computation)
-        with checking(lambda: self._check(computation)):
-            return work()
+        outer_check = CHECK.get() or (lambda: None)
+
+        def check() -> None:
+            outer_check()
+            self._check(computation)
+
+        check()
+        with checking(check):
+            return computation.work()
 
     def _check(self, computation: _Computation) -> None:
         """Block while the computation must give way. Raises _Dropped."""
-        asker = computation.asker
+        is_for_owner = computation.is_for_owner
         if time.monotonic() >= computation.next_check:
             before, computation.charged_until = computation.charged_until, cpu_time()
-            self._charge(asker, computation.charged_until - before)
-            while not (asker.is_owner or computation.is_dropped) and (self._of_owner or self._debt_s()):
+            self._charge(is_for_owner, computation.charged_until - before)
+            while not (is_for_owner or computation.is_dropped) and (self._of_owner or self._debt_s()):
                 time.sleep(CHECK_S)
             computation.next_check = time.monotonic() + CHECK_S
         if computation.is_dropped:
             raise _Dropped
 
-    def _charge(self, asker: Asker, cpu_s: float) -> None:
+    def _charge(self, is_for_owner: bool, cpu_s: float) -> None:
         """Count a watcher's CPU time against the watchers' share if the owner needs the processor."""
-        if not asker.is_owner and (self._of_owner or self._is_running()):
+        if not is_for_owner and (self._of_owner or self._is_running()):
             self._earned_at = max(self._earned_at, time.monotonic() - BURST_S) + cpu_s / SHARE
 
     def _debt_s(self) -> float:

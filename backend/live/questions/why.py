@@ -1,10 +1,11 @@
 """Answers questions about a session's past, by replaying it in a worker thread while the session continues."""
 
 from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
+from functools import cached_property
 from math import nextafter
 from typing import TypeVar
 from weakref import ref
@@ -114,6 +115,24 @@ class Question:
         stopped_at = causes_by_subscriber(run, number)
         return cls(publication, copy, past, run.now, waiting, shown_files(track), v, travels, stopped_at)
 
+    @cached_property
+    def key(self) -> Hashable:
+        """A value that is equal for questions about the same subscriber and the same publication, in the same state.
+
+        It has the publication's `id`, because each session, branch and edit has publication objects of its own.
+        """
+        copy = self.copy
+        deliveries = frozenset(copy.delivered.items()), frozenset(self.waiting.items())
+        # While the publication travels, further nodes may stay silent without changing the counts.
+        return (
+            id(self.publication),
+            self.subscriber,
+            copy.messages,
+            copy.duplicates,
+            deliveries,
+            self.is_travelling,
+        )
+
     def answer(self) -> Why:
         """Replay the publication, and return its explanation as JSON data. For a worker thread. Raises ScenarioError."""
         return as_json_data(
@@ -192,25 +211,16 @@ class Kept:
     """A cached explanation, valid while the publication does not change. It does not keep the run in memory."""
 
     publication: ref[Publication]
-    copy: Publication
-    waiting: dict[int, DeliveryState]
+    key: Hashable
     answer: Why
-    subscriber: int | None = None
-    only_at: float | None = None
+    only_at: float | None
     """The run's time at the question, if the answer may change once the run continues."""
-    is_travelling: bool = False
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
-        old, new = self.copy, question.copy
-        same = (old.messages, old.duplicates, old.delivered) == (
-            new.messages,
-            new.duplicates,
-            new.delivered,
-        )
-        same &= self.subscriber == question.subscriber and self.only_at in (None, question.now)
-        same &= self.is_travelling == question.is_travelling  # further nodes may have stayed silent
-        return same and self.waiting == question.waiting and self.publication() is question.publication
+        # The `id` in the key may be reused once the publication is gone.
+        is_same = self.publication() is question.publication and self.key == question.key
+        return is_same and self.only_at in (None, question.now)
 
 
 def _may_learn(answer: Why, now: float) -> bool:
@@ -224,7 +234,7 @@ def _may_learn(answer: Why, now: float) -> bool:
 class Answers:
     """Answers questions by replays, which wait in `queue`. `is_running` says whether a session is simulating.
 
-    The latest explanations are cached, because many viewers of a session ask the same question.
+    Many viewers of a session ask the same question, so they share its search, and the latest explanations are cached.
     """
 
     def __init__(self, load: Load, is_running: Callable[[], bool] = lambda: False) -> None:
@@ -237,7 +247,9 @@ class Answers:
     async def to(self, question: Question) -> Why:
         """Return the explanation of a publication, from the cache if possible. Raises ScenarioError or Refusal."""
         with unnoticed():  # a replay with corrections may raise errors that the run never had
-            return await self.queue.compute(lambda: self._explain(question), lambda: self._cached(question))
+            return await self.queue.compute(
+                lambda: self._explain(question), lambda: self._cached(question), question.key
+            )
 
     def _explain(self, question: Question) -> Why:
         """Return the explanation, and cache it before the next question gets its turn. For a worker thread."""
@@ -247,8 +259,7 @@ class Answers:
         # A hop without an end is still in flight, so the explanation will change and is not cached.
         if all(hop["end"] is not None for hop in answer["hops"]):
             only_at = question.now if _may_learn(answer, question.now) else None
-            asked = ref(question.publication), question.copy, question.waiting
-            self._kept.append(Kept(*asked, answer, question.subscriber, only_at, question.is_travelling))
+            self._kept.append(Kept(ref(question.publication), question.key, answer, only_at))
         return answer
 
     def _cached(self, question: Question) -> Why | None:

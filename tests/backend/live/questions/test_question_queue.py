@@ -120,6 +120,49 @@ def test_watchers_take_turns_and_abandoned_questions_are_dropped():
     asyncio.run(story())
 
 
+def test_thirty_watchers_share_a_computation_until_the_last_of_them_has_left():
+    async def story():
+        queue, work, other = QuestionQueue(Load()), Endless(), Endless()
+        askers = [leaving(visitor=k) for k in range(30)]
+        questions = [ask(queue, work, askers[0][0], key="miss")]
+        await until(lambda: work.slices)
+        questions += [ask(queue, pytest.fail, asker, key="miss") for asker, _ in askers[1:]]
+        assert await ask(queue, lambda: "own", Asker(is_owner=True), key="miss") == "own"
+        askers[0][1]()
+        await asyncio.wait([questions[0]])
+        goal = work.slices + 5
+        await until(lambda: work.slices > goal)
+        work.finish.set()
+        assert await asyncio.gather(*questions[1:]) == ["finished"] * 29
+        assert questions[0].exception().status == 503
+
+        askers = [leaving(visitor=k) for k in range(2)]
+        questions = [ask(queue, other, asker, key="miss") for asker, _ in askers]
+        await until(lambda: other.slices)
+        for _, leave in askers:
+            leave()
+        await asyncio.gather(*questions, return_exceptions=True)
+        await until(lambda: other.has_ended)
+        assert not queue._shared
+
+    asyncio.run(story())
+
+
+def test_a_shared_question_does_not_wait_behind_the_other_questions_of_its_first_asker():
+    async def story():
+        queue, running, order = QuestionQueue(Load()), Endless(), []
+        questions = [ask(queue, running, Asker(visitor="x"))]
+        await until(lambda: running.slices)
+        for visitor, key in ("xa", "xb", "xc", "yc"):
+            questions.append(ask(queue, lambda key=key: order.append(key), Asker(visitor=visitor), key=key))
+        await until(lambda: len(queue._locks) == 3)  # the lane and two visitors
+        running.finish.set()
+        await asyncio.gather(*questions)
+        assert order == list("cab")
+
+    asyncio.run(story())
+
+
 def test_a_waiting_question_is_refused_in_time_or_gets_an_answer_that_has_become_known(monkeypatch):
     monkeypatch.setattr(question_queue, "KNOWN_S", 0.001)
 

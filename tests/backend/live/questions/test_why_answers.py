@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from backend.live.playback.clock import Load
-from backend.live.questions.question_queue import Asker
+from backend.live.questions.question_queue import ASKER, Asker
 from backend.live.questions.why import Answers, Past, Question
 from backend.live.timeline.snapshots import Snapshots
 from engine.plugins import blame
@@ -50,6 +50,28 @@ def test_viewers_of_a_paused_run_share_a_cause_that_may_still_grow_and_do_not_wa
         assert later["cause"]["steps"][-1]["kind"] == "learns"
 
     asyncio.run(ask())
+
+
+def test_watchers_of_a_playing_run_share_a_search_only_for_the_same_miss_of_the_same_run(monkeypatch):
+    document = scenario({"kind": "line", "n": 3}, [subscribe("2"), publish("0", 2.0)], 3.0)
+    run, equal_run = (play(document | {"protocol": {"name": "flooding"}}) for _ in range(2))
+    searched = []
+    # An answer with a hop in flight is never cached.
+    monkeypatch.setattr(Question, "answer", lambda asked: searched.append(asked) or {"hops": [{"end": None}]})
+    same = [replace(question(run, "2"), now=3.0 + k / 10) for k in range(30)]
+    changed = replace(same[0], copy=replace(same[0].copy, messages=same[0].copy.messages + 1))
+    others = [question(run, "1"), question(equal_run, "2"), changed]
+
+    async def ask(answers, visitor, asked):
+        ASKER.set(Asker(visitor=visitor))
+        return await answers.to(asked)
+
+    async def ask_all(answers):
+        return await asyncio.gather(*(ask(answers, *pair) for pair in enumerate(same + others)))
+
+    results = asyncio.run(ask_all(Answers(Load())))
+    assert list(map(id, searched)) == list(map(id, [same[-1], *others]))
+    assert all(result is results[0] for result in results[:30])
 
 
 @pytest.mark.slow
