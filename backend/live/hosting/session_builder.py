@@ -14,7 +14,7 @@ from backend.live.autosave import changed_program
 from backend.live.playback.clock import Load
 from backend.live.running.session import Session
 from backend.live.timeline.session_start import ExpectedDigest, Start, from_stored, usual_speed
-from backend.live.timeline.snapshot_cache import Prepared, key_of
+from backend.live.timeline.snapshot_cache import EarlierState, Prepared, key_of
 from backend.live.tracks import size_limits
 from backend.settings import Settings
 from backend.storage.store import Parked, unpack
@@ -45,12 +45,12 @@ class SessionBuilder:
         """Build a session with a new run, without starting it. Raises ScenarioError."""
         if start.speed == Start.speed:
             start = replace(start, speed=usual_speed(scenario))
-        run, start, key = await self.begin(scenario, start, example)
+        run, start, key, earlier = await self.begin(scenario, start, example)
         if start.final_digest is not None:
             start = replace(
                 start, expected_digest=ExpectedDigest(start.final_digest, run.scenario.duration_s)
             )
-        return Session(
+        session = Session(
             id,
             token,
             run,
@@ -61,32 +61,35 @@ class SessionBuilder:
             prepared=self.prepared,
             replay_key=key,
         )
+        session.main.add_earlier(earlier)
+        return session
 
     async def begin(
         self, scenario: Scenario, start: Start, example: str | None
-    ) -> tuple[Run, Start, str | None]:
+    ) -> tuple[Run, Start, str | None, EarlierState | None]:
         """Build the run of a new session, from a cached snapshot of its starting moment if possible.
 
-        Return the run, the adjusted `Start`, and the cache key under which to store the replay's result, or None.
+        Return the run, the adjusted `Start`, the cache key under which to store the replay's result or None, and the
+        cached run's earlier snapshot or None.
         """
         build = partial(size_limits.build, scenario, self.settings)
         # `goal` is the virtual time at which the session begins. A session that begins at time 0 needs no snapshot.
         if not start.goal:
-            return await self.load.build(build), start, None
+            return await self.load.build(build), start, None, None
         if example is not None:
             prepare = partial(self.prepared.example, example, start.goal, build)
             run, curves = await self.load.build(prepare)
-            return run, replace(start, goal=None, curves=curves), None
+            return run, replace(start, goal=None, curves=curves), None, None
         if (
             not self.prepared.most_bytes
         ):  # nothing is kept, so waiting for another session's replay is of no use
-            return await self.load.build(build), start, None
+            return await self.load.build(build), start, None, None
         # A shared run resumes from the cache if it is there. Otherwise the session replays it, and caches the result.
         key = await self.load.build(partial(key_of, scenario, start.goal))
         if (cached := self.prepared.shared(key)) is None:
-            return await self.load.build(build), start, key
+            return await self.load.build(build), start, key, None
         run, curves = await self.load.build(cached.resume)
-        return run, replace(start, curves=curves), None
+        return run, replace(start, curves=curves), None, cached.earlier
 
     async def revive(self, parked: Parked) -> Session:
         """Rebuild a parked session from its snapshot, or else set it up to replay to its stored time."""

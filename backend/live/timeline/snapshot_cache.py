@@ -36,6 +36,8 @@ EVENTS_AT_ONCE = 50_000
 CHECKSUM_BYTES = 4
 OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
 """Only files with such names are ever deleted."""
+type EarlierState = tuple[float, int, int, bytes]
+"""The `t`, `events`, `given` and `data` of the `Snapshot` from which the story of an unsubscription is replayed."""
 
 
 @dataclass(frozen=True)
@@ -44,6 +46,7 @@ class PreparedRun:
 
     data: bytes
     curves: Curves
+    earlier: EarlierState | None = None
 
     def resume(self, scenario: Scenario | None = None) -> tuple[Run, Curves]:
         """Return a new run from the snapshot, and a copy of the curves. Call this in a worker thread.
@@ -166,7 +169,7 @@ class Prepared:
         temporary = path.with_suffix(f".{os.getpid()}")
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
-            content = marshal.dumps((run.data, asdict(run.curves)))
+            content = marshal.dumps((run.data, asdict(run.curves), run.earlier))
             temporary.write_bytes(_checksum(path, content) + content)
             temporary.replace(path)
         except OSError:
@@ -197,8 +200,8 @@ def _read(path: Path) -> PreparedRun | None:
         return None
     if stored[:CHECKSUM_BYTES] != _checksum(path, content := stored[CHECKSUM_BYTES:]):
         return None
-    data, curves = marshal.loads(content)
-    return PreparedRun(data, Curves(**curves))
+    data, curves, earlier = marshal.loads(content)
+    return PreparedRun(data, Curves(**curves), earlier)
 
 
 def _checksum(path: Path, content: bytes) -> bytes:

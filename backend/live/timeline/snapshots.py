@@ -9,7 +9,8 @@ are sparser in the distant past.
 
 If the replay from the nearest snapshot is long, as in a session that was opened by a link, the compiled engine simulates
 from the start: it is some twenty times as fast. A large network always runs on the compiled engine, and its snapshots are
-arrays.
+arrays. A fast-forward leaves snapshots at halving distances from its goal, so that its last seconds are as quick to replay
+as in a run that was watched from the start.
 """
 
 import zlib
@@ -41,6 +42,8 @@ STEPS = 10_000
 """About this many events are simulated one by one to reach a certain event."""
 SHORT_EVENTS = 60_000
 """A replay of up to this number of events is short enough to run between two slices of a session."""
+FEW_EVENTS = 4_000
+"""A fast-forward does not stop for a snapshot when fewer events than this are left."""
 LONG_EVENTS, SPEED_UP = 200_000, 20.0
 """A replay of `LONG_EVENTS` events or more uses the compiled engine, unless that must cover `SPEED_UP` times the time."""
 
@@ -112,11 +115,33 @@ class Snapshots:
         with suppress(ProtocolBug, PluginError):  # a node's object may hold anything, and any amount of it
             if len(data := zlib.compress(run.kept(), 1)) <= self.most_bytes:
                 new_snapshot = Snapshot(run.now, run.events, command_count, run.scenario.events, data)
-                insort(self.all, new_snapshot, key=lambda snapshot: snapshot.t)
-                self._thin_out(node_count)
+                self.insert(new_snapshot, node_count)
         self._cost_s = cpu_time() - cpu_start
         self._played_s = 0.0
         return new_snapshot
+
+    def insert(self, snapshot: Snapshot, nodes: int) -> None:
+        """Add a snapshot of a network with this many nodes, unless it alone exceeds the limits."""
+        if len(snapshot.data) <= self.most_bytes and nodes <= self.most_nodes:
+            insort(self.all, snapshot, key=lambda one: one.t)
+            self._thin_out(nodes)
+
+    def next_stop(self, run: Run, goal: float) -> float:
+        """Return the time up to which a fast-forward to `goal` may advance before it calls `leave_near`."""
+        left = self._events_until(run, goal)
+        if not FEW_EVENTS <= left < inf:
+            return goal - LAST_S
+        # The first stop has a margin, because the number of events is an estimate.
+        return goal - max(LAST_S, (goal - run.now) * min(0.5, 0.8 * SHORT_EVENTS / left))
+
+    def leave_near(self, run: Run, goal: float) -> None:
+        """Take a snapshot of a fast-forward if the replay from here to `goal` is short."""
+        if self._events_until(run, goal) <= SHORT_EVENTS:
+            self.add(run)
+
+    def _events_until(self, run: Run, t: float) -> float:
+        """Estimate the number of events from the run's time to time t."""
+        return (t - run.now) * (run.events / run.now if run.now else self.events_per_s)
 
     def _thin_out(self, nodes: int) -> None:
         """Drop snapshots until they fit the memory limits. `nodes` is the size of the network. The newest always stays.

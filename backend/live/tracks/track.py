@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
-from math import inf
+from math import inf, nextafter
 from typing import Any
 
 from backend.live.playback.clock import Load, Slices, cpu_time
@@ -20,13 +20,14 @@ from backend.live.streaming.viewer import Viewer
 from backend.live.timeline import stored_branches
 from backend.live.timeline.branches import Branch, Branches
 from backend.live.timeline.session_start import Start
-from backend.live.timeline.snapshot_cache import Prepared, PreparedRun, key_of
-from backend.live.timeline.snapshots import LAST_S, Snapshots, is_fast_forwarding
+from backend.live.timeline.snapshot_cache import EarlierState, Prepared, PreparedRun, key_of
+from backend.live.timeline.snapshots import LAST_S, Snapshot, Snapshots, is_fast_forwarding
 from backend.live.tracks.document_size import DocumentSize
 from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
 from engine.core.errors import PluginError, ProtocolBug
 from engine.run.measure.delivery_states import is_final
+from engine.run.routes.unsubscriptions import latest_departure
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.automatic.record import Automatic
@@ -136,14 +137,16 @@ class Track:
         if expected_digest is not None and not expected_digest.is_due(run, goal, self.shared.first_command):
             expected_digest = None
         stop = min(max(run.now, stop), goal if expected_digest is None else expected_digest.t)
-        # The compiled engine stops early, because the interpreted engine simulates the end of a fast-forward.
+        # A fast-forward stops for its last snapshots, and leaves its end to the interpreted engine.
         if is_fast_forwarding(run):
-            stop = min(stop, goal - LAST_S)
+            stop = min(stop, self.snapshots.next_stop(run, goal))
         events_before, wall_start, cpu_start = run.events, time.perf_counter(), cpu_time()
         reached_stop = run.advance(stop, self.slices.budget)
         # The measured times determine the size of the next slice, and when the next snapshot is due.
         self.slices.learn(run.events - events_before, time.perf_counter() - wall_start)
         self.snapshots.played(cpu_time() - cpu_start)
+        if is_fast_forwarding(run) and run.events > events_before:
+            self.snapshots.leave_near(run, goal)
         if reached_stop and expected_digest is not None and stop == expected_digest.t:
             expected_digest.verified, self.changed = run.digest == expected_digest.digest, True
             self.broadcast.send(self.broadcast.run_state(), "run")
@@ -218,14 +221,24 @@ class Track:
         cached, scenario = self.shared.prepared.shared(key), self.present.scenario
         if cached is not None:
             run, self.branches.current.curves = await self.shared.load.build(lambda: cached.resume(scenario))
+            self.add_earlier(cached.earlier)
             self.broadcast.replace_run(run)
         return cached is not None
+
+    def add_earlier(self, earlier: EarlierState | None) -> None:
+        """Add the earlier snapshot that has come with a cached run, if there is one."""
+        if earlier is not None:
+            (t, events, given, data), run = earlier, self.present
+            self.snapshots.insert(Snapshot(t, events, given, run.scenario.events, data), len(run.network.ids))
 
     def keep(self, key: str) -> None:
         """Store a snapshot of the moment shown in the server's cache, for other sessions that begin there."""
         if self.shared.prepared.most_bytes and (snapshot := self.snapshots.add(self.run)) is not None:
             curves = self.branches.current.curves.until(self.run.now)
-            self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves))
+            departure = latest_departure(self.run)
+            before = departure and self.snapshots.nearest(self.run.scenario, nextafter(departure.t, -inf))
+            earlier = (before.t, before.events, before.given, before.data) if before else None
+            self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves, earlier))
 
     def finished_run(self, present: bool = False) -> Run:
         """Return the run shown or the present run, at the end of its instant. Raises the error that has stopped it.

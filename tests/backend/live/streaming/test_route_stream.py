@@ -98,3 +98,28 @@ def test_an_unsubscription_is_described_alike_after_opening_rewinding_and_undoin
             assert next_routes(owner) == next_routes(watcher) == expected[37]
             owner.send(type="seek", t=33.5)
             assert next_routes(owner) == next_routes(watcher) == expected[33.5]
+
+
+@pytest.mark.slow
+def test_an_unsubscription_is_described_alike_after_a_fast_forward_and_for_the_next_visitor(server):
+    events = [
+        *({"t": 20, "do": "subscribe", "node": node, "channel": "news"} for node in ("n2", "n10", "n16")),
+        {"t": 2_996, "do": "unsubscribe", "node": "n10", "channel": "news"},
+        {"t": 2_998, "do": "publish", "node": "n5", "channel": "news"},
+    ]
+    document = {**LEAVING, "events": events, "duration_s": 3_100}
+    run = Run(load_scenario(document), engine="compiled")  # its machine code is there from now on
+    run.advance(2_990)
+    run.leave_compiled()
+    facts = RouteFacts(run)
+    run.advance(3_000)
+    expected = facts.described().unsubscription
+    assert expected["old"]["wasted"] > 0
+
+    body = {"scenario": document, "play": False, "from_s": 3_000}
+    for _ in range(2):  # the second session opens a link, and begins from a cached snapshot
+        session = server.create(body)
+        with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False) as viewer:
+            viewer.send(type="hello", v=1, air=True, token=session["token"])
+            viewer.until(lambda m: kind(m) == "routes" and m["unsubscription"] == expected)
+            body = {"link": server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]}
