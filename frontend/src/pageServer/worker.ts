@@ -30,7 +30,8 @@ interface PyProxy {
 const NOWHERE = 'https://ringcast.invalid/'
 const browserFetch = self.fetch.bind(self)
 
-const post = (message: FromWorker, moved: Transferable[] = []): void =>
+/** Only the sandbox sends `advanced`, which tells its guard that a long simulation makes progress. */
+const post = (message: FromWorker | { what: 'advanced' }, moved: Transferable[] = []): void =>
   (self as unknown as Worker).postMessage(message, moved)
 
 /** Posts a reply of the Python server to the web UI. */
@@ -111,8 +112,10 @@ async function start(files: ServerFiles, workbench = false): Promise<(message: T
   python.FS.writeFile('/server.zst', new Uint8Array(await packages))
   python.runPython(UNPACK)
   const server = (
-    python.pyimport('backend.http.in_page') as { server(to: typeof reply, workbench: boolean): MessageServer }
-  ).server(reply, workbench)
+    python.pyimport('backend.http.in_page') as {
+      server(to: typeof reply, workbench: boolean, progress: () => void): MessageServer
+    }
+  ).server(reply, workbench, () => post({ what: 'advanced' }))
   await server.start()
   return (message) => {
     if (message.what === 'request') {

@@ -59,11 +59,11 @@ describe('the guard of the sandbox', () => {
     expect(heard).toEqual([failed(STOPPED.crashed)])
   })
 
-  it('stops a worker only after 30 seconds without a reply to its pings', () => {
+  it.each(['pong', 'advanced'])('stops a worker only after 30 seconds without the message %s', (what) => {
     const { say, heard } = begin()
     for (let round = 0; round < 3; round++) {
       vi.advanceTimersByTime(29_000)
-      say({ what: 'pong' })
+      say({ what })
     }
     expect(heard).toEqual([])
     vi.advanceTimersByTime(31_000)

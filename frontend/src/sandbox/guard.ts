@@ -4,7 +4,7 @@ import type { FromWorker, Reply, ToWorker } from '../pageServer/messages'
 import { withStopAdvice, type Frame } from './frame'
 
 export const STOPPED = {
-  silent: 'The code did not answer for 30 seconds. Look for a loop that never ends.',
+  silent: 'The code made no progress for 30 seconds. Look for a loop or a calculation that never ends.',
   full: 'The code used up its memory. Look for a list or a table that grows without end.',
   flood: 'The code sent the page more than it can show.',
   garbage: 'The code sent the page something that it cannot read.',
@@ -56,7 +56,10 @@ export class Guard {
     this.onmessage?.({ data: { what: 'failed', reason } })
   }
 
-  /** Pings the worker, or stops it if it has been silent for too long. */
+  /**
+   * Pings the worker, or stops it if it has been silent for too long. A busy worker cannot answer a ping, but it reports
+   * that its simulation advances, so a slow device is not mistaken for an endless loop.
+   */
   private tick(): void {
     if (++this.silentTicks <= (this.started ? SILENT_TICKS : START_TICKS))
       this.frame.port.postMessage({ what: 'ping' })
@@ -80,7 +83,7 @@ export class Guard {
     if (!this.admits(typeof body === 'string' ? body.length : body.byteLength))
       return this.stop(STOPPED.flood)
     if (reply) this.pass(reply)
-    else if (message.what === 'pong') this.silentTicks = 0
+    else if (message.what === 'pong' || message.what === 'advanced') this.silentTicks = 0
     else if (message.what === 'full') this.stop(STOPPED.full)
     else if (this.started) this.stop(message.what === 'failed' ? STOPPED.crashed : STOPPED.garbage)
     // No edited code is in the worker yet.

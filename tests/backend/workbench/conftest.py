@@ -12,8 +12,14 @@ from engine.plugins import blame
 class Sandbox:
     def __init__(self, workbench=True):
         self.loop, self.answers, self.last = asyncio.new_event_loop(), {}, 0
-        self.server = in_page.server(lambda id, *answer: self.queue(id).put_nowait(answer), workbench)
+        self.on_progress = lambda: None
+        self.server = in_page.server(
+            lambda id, *answer: self.queue(id).put_nowait(answer), workbench, self.report
+        )
         self.loop.run_until_complete(self.server.start())
+
+    def report(self):
+        self.on_progress()
 
     def queue(self, id):
         return self.answers.setdefault(id, asyncio.Queue())

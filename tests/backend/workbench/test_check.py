@@ -1,7 +1,10 @@
 """Tests checking edited code, which advances by a few cases with each request."""
 
+from traceback import extract_stack
+
 import pytest
 
+from backend.http import in_page
 from backend.workbench import checking
 from tests.engine.plugins.support import DELIVER, SOURCE
 
@@ -19,6 +22,25 @@ def test_a_check_reports_its_progress_and_each_passed_promise(sandbox):
     last = states[-1]
     assert {p["promise"] for p in last["report"]["promises"] if p["state"] == "ok"} == {"quiet", "reboot"}
     assert (last["report"]["outcome"], last["open"], last["mistake"]) == ("passed", None, None)
+
+
+@pytest.mark.slow
+def test_the_sandbox_reports_progress_within_a_case_but_not_within_a_rule(sandbox, monkeypatch):
+    """The web UI stops a sandbox that reports nothing. On a slow device, a single case can take longer than that limit."""
+    reports = []
+    monkeypatch.setattr(in_page, "REPORT_S", 0.0)
+    sandbox.on_progress = lambda: reports.append(None)
+    sandbox.load(SOURCE)
+    sandbox.ask("POST", "workbench/check", {"cases": 4, "promises": ["quiet"]})
+    reports.clear()
+    assert sandbox.ask("POST", "workbench/check/next")["progress"]["done"] == 1
+    assert len(reports) > 10
+
+    in_rule = []
+    sandbox.on_progress = lambda: in_rule.append(any(f.filename.endswith("mine.py") for f in extract_stack()))
+    sandbox.load(SOURCE.replace(DELIVER, "while v >= 0: pass"))
+    assert "does not end" in sandbox.check()[-1]["mistake"]["message"]
+    assert set(in_rule) == {False}
 
 
 @pytest.mark.slow
