@@ -43,7 +43,7 @@ class Prediction(BaseModel):
 
     question: str
     options: list[str]
-    right: int = Field(description="the option that the run showed")
+    right: int | None = Field(description="the option that the run showed; null: the question has no grade")
 
 
 class LessonLabel(BaseModel):

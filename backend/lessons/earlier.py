@@ -7,6 +7,7 @@ only to a lesson that fails with the present definitions.
 """
 
 import json
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import cache
@@ -28,11 +29,12 @@ from engine.scenario.scenario import Scenario, in_full, load_scenario
 _VERSION_3_0 = "3.0.0"
 _FORMAT_9 = FormatRules("format 9")
 _FORMAT_8 = FormatRules("format 8")
-_FORMAT_7 = FormatRules("format 7", defaults_of=_VERSION_3_0)
-_FORMAT_6 = FormatRules("format 6", defaults_of=_VERSION_3_0)
+_FORMAT_7 = FormatRules("format 7", is_commonmark=False, marks_options=False, defaults_of=_VERSION_3_0)
+_FORMAT_6 = replace(_FORMAT_7, name="format 6")
 # These measures are newer than format 5, so in an existing lesson their names may mean a plug-in's parameters.
-_FORMAT_5 = FormatRules(
-    "format 5",
+_FORMAT_5 = replace(
+    _FORMAT_6,
+    name="format 5",
     defaults_of="2.7.0",
     is_precise=False,
     checks_questions=False,
@@ -60,18 +62,32 @@ WITHOUT_FORMAT_LINE = _FORMAT_1
 
 _SAME_CHALLENGE = {
     "8034fad4_304117f8": "8034fad4",
-    "df999b3b_f7f73bbf": "df999b3b",
+    "e1da36ad_f7f73bbf": "df999b3b",
     "a2297664": "6c921ce5",
-    "970f6a12_59246687": "970f6a12",
+    "8e8cabc5_59246687": "970f6a12",
     "0b9e952e": "ae8e859b",
+    "c3e222f6": "16dcb2fe",
     "27ea5084": "c9ee7875",
+    "03b29b29": "7dda7a70",
+    "04d65a5e": "3c626ad0",
 }
-"""The earlier hashes of lessons 1, 2, 3, 8, 9 and 12, whose challenges have not changed, so that stored results count."""
+"""The earlier hashes of lessons 1, 2, 3, 8, 9, 11, 12, 14 and 15. Their challenges are the same, so results count."""
 
 
 def results_key(digest: str) -> str:
     """Return the key under which students' results are stored for the challenge with this hash."""
     return _SAME_CHALLENGE.get(digest, digest)
+
+
+def as_markdown(text: str) -> tuple[str, tuple[str, ...]]:
+    """Return the text of an earlier format as Markdown, and the rules of markdown-it-py that did not apply to it.
+
+    These formats accepted the bullets and dashes of word processors. Indentation made no code block, and `---` directly
+    below a text made no heading.
+    """
+    text = re.sub(r"(?m)^[–—][-–—]*[ \t]*$", "---", text)
+    text = re.sub(r"(?m)^[•–](?=[^\S\n])", "-", text)
+    return re.sub(r"(?m)^(#+|[-*+])\xa0", r"\1 ", text), ("code", "lheading")
 
 
 def example(rules: FormatRules, name: str) -> dict[str, Any]:

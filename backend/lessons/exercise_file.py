@@ -6,6 +6,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from backend.lessons.blocks import Block
 from backend.lessons.document import LessonFile, Text
 from backend.lessons.earlier import EXERCISE_FORMATS, as_hashed, with_defaults
 from backend.lessons.exercise_task import Exercise, ExerciseTask
@@ -35,9 +36,9 @@ KEYS = {
 _LIMIT_KEYS = ("Leases", "Line", "Hop", "Memory")
 SECTIONS = ("task", "hint", "start", "solution")
 _FORMAT = re.compile(
-    rf"\s*\**format\**\s*:\**\s*({'|'.join(EXERCISE_FORMATS)})\s*$", re.IGNORECASE | re.MULTILINE
+    rf"(?>\s*<!--.*?-->)*+\s*\**format\**\s*:\**\s*({'|'.join(EXERCISE_FORMATS)})\s*(?:$|<!--)",
+    re.IGNORECASE | re.MULTILINE | re.DOTALL,
 )
-_SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
 
 
 def read_lesson(file: str, data: bytes) -> LessonFile:
@@ -48,7 +49,9 @@ def read_lesson(file: str, data: bytes) -> LessonFile:
 
 def without_solution(text: str) -> str:
     """Remove the solution from the text of a built-in exercise, for the build that runs without a server."""
-    return _SOLUTION.sub("", text)
+    file = ExerciseFile("exercise.md", text)
+    line = next(step.title.line for step in file.steps if step.title.text.lower() == "solution")
+    return "\n".join(file.lines[: line - 1])
 
 
 class ExerciseFile(LessonFile):
@@ -119,46 +122,50 @@ class ExerciseFile(LessonFile):
             raise self.error(line, "too few cases", "at least one for each promise")
         return task
 
-    def read_format(self, text: str) -> None:
+    def read_format(self, found: Text) -> None:
         """Read the line above the title, which must name a format of exercises."""
-        match = _FORMAT.match(text)
+        match = _FORMAT.match(found.text)
         if match is None:
-            raise self.error(self.line_number, "not the start of an exercise", "`Format: 9`, then `# Title`")
+            raise self.error(found.line, "not the start of an exercise", "`Format: 9`, then `# Title`")
         self.format = EXERCISE_FORMATS[match[1]]
 
-    def read_heading(self, found: Text) -> None:
+    def read_heading(self, block: Block) -> None:
         """Begin a section, and raise ScenarioError unless its heading is Task, Hint, Start or Solution."""
-        super().read_heading(found)
+        super().read_heading(block)
         step = self.steps[-1]
         if len(self.steps) > 1 and (step.question or step.title.text.lower() not in SECTIONS):
             allowed = ", ".join(f"`## {title.capitalize()}`" for title in SECTIONS)
-            raise self.error(found.line, "this heading has no meaning in an exercise", allowed)
+            raise self.error(block.line, "this heading has no meaning in an exercise", allowed)
 
-    def read_block(self, fence: str, language: str) -> None:
+    def read_block(self, block: Block) -> None:
         """Read a fenced block: the JSON scenario in the introduction, or the Python code of Start or Solution."""
         if len(self.steps) == 1:
-            super().read_block(fence, language)
+            super().read_block(block)
             return
-        section, first = self.steps[-1].title.text.lower(), self.line_number
-        if language.lower() != "python" or section not in ("start", "solution") or section in self.code:
+        section, first = self.steps[-1].title.text.lower(), block.line
+        if block.mark.lower() != "python" or section not in ("start", "solution") or section in self.code:
             allowed = "one block ```python below `## Start`, and one below `## Solution`"
             raise self.error(first, "this block has no meaning here", allowed)
-        self.code[section] = Text(first, "\n".join(self.read_fenced(fence)) + "\n")
+        self.code[section] = Text(first, block.source.removesuffix("\n") + "\n")
 
-    def read_key(self, key: str, value: Text, line: str) -> None:
-        """Store a line `Key: value` of the introduction as a setting. In a later section, or as a sentence, it is text."""
-        if len(self.steps) > 1:
-            self.read_text_line(line)
-        elif key in KEYS and (self.format.has_limits or key not in _LIMIT_KEYS):
-            self._given[key] = value
-        elif value.text.endswith((".", "!", "?")):
-            self.read_text_line(line)
-        elif key in KEYS:
+    def is_instruction(self, key: str, value: Text) -> bool:
+        """Return whether a line `Key: value` is a setting. Below the introduction, or as a sentence, it is text."""
+        is_known = key in KEYS and (self.format.has_limits or key not in _LIMIT_KEYS)
+        if len(self.steps) > 1 or (not is_known and value.text.endswith((".", "!", "?"))):
+            return False
+        if is_known:
+            return True
+        if key in KEYS:
+            problem = f"{self.format.name} has no setting {key}"
+            raise self.error(value.line, problem, "`Format: 9` above the title")
+        raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
+
+    def store(self, key: str, value: Text) -> None:
+        """Store a setting. Raises ScenarioError if the file has it already."""
+        if (first := self._given.setdefault(key, value)) is not value:
             raise self.error(
-                value.line, f"{self.format.name} has no setting {key}", "`Format: 9` above the title"
+                value.line, f"a second line `{key}:`", f"only one, such as that in line {first.line}"
             )
-        else:
-            raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
 
 
 def _value(key: str, text: str) -> Any:

@@ -15,6 +15,10 @@ class FormatRules:
 
     name: str = "this format"
     """What an error message calls the format."""
+    is_commonmark: bool = True
+    """The file is CommonMark, and an instruction may be wrapped. Otherwise `earlier.as_markdown` translates it."""
+    marks_options: bool = True
+    """The author marks the right option, and `Answer:` is a condition. Otherwise `Answer:` names a measure."""
     has_goals: bool = True
     """A challenge needs lines `Goal:` and `Fails:`, and its results are stored under a hash. Otherwise they are text."""
     has_screen_lines: bool = True
@@ -34,7 +38,7 @@ class FormatRules:
     is_precise: bool = True
     """`delay`, shares and rates get three digits, and parameters all their digits. Otherwise they get one decimal."""
     checks_questions: bool = True
-    """A question is refused if an option could be misread, or if its answer is not measured yet."""
+    """A question without marks has no grade if its nearest estimate is far off, or if it has any option in prose."""
     hides_closing_text: bool = True
     """The closing text of a challenge appears only once the challenge is solved."""
     counts_leavers: bool = False

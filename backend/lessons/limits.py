@@ -2,6 +2,10 @@
 
 MOST_LINES = 5_000
 """Outside the blocks with scenarios and code."""
+MOST_LINES_IN_ALL = 200_000
+MOST_CHARACTERS = 300_000
+"""Outside the blocks with scenarios and code."""
+DEEPEST_LIST = 6
 LONGEST_PARAGRAPH = 10_000
 """Characters, also of any other line outside those blocks."""
 LONGEST_CONDITION = 1_000

@@ -1,7 +1,11 @@
-"""Finds the option of a multiple-choice question that the run has shown to be right."""
+"""Finds the right option in a question of an earlier format, whose author could not mark it.
+
+A wrong grade is worse than none. So a question is graded only if all its options are plain, and one of them is right.
+"""
 
 import math
 import re
+from collections.abc import Collection
 
 from backend.lessons.format_rules import FormatRules
 from backend.lessons.measures import SECONDS, Names, Value, figure
@@ -21,71 +25,105 @@ _UNITS_S = {
     "month": 365 / 12 * _DAY_S,
     "year": 365 * _DAY_S,
 }
+_EXPLANATION = r"(?:\.|: .+|, (?!\d|or\b|and\b).+)?"
 # A comma separates thousands where it can, as in 1,500. Otherwise it is a decimal comma, as in 0,3.
 _AMOUNT = re.compile(
-    r"(?:(?P<grouped>[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)"
-    r"|(?P<plain>(?:(?<!\w)-?\d*[.,]|(?<!\w)-)?\d+(?:[eE][-+]?\d+)?))"
-    rf"(?:\s*(?P<unit>{'|'.join(_UNITS_S)})s?\b)?"
+    r"(?P<about>[Aa]bout )?"
+    r"(?:(?P<grouped>[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)|(?P<plain>-?(?:\d*[.,])?\d+(?:[eE][-+]?\d+)?))"
+    rf"(?:\s?(?P<unit>{'|'.join(_UNITS_S)})s?)?{_EXPLANATION}"
 )
+_BETWEEN_NAMES = re.compile(r"(,? and |, |: |\.$)")
 
 
-def right_option(name: str, answer: Value, options: list[str], rules: FormatRules) -> int | None:
-    """Return the index of the option that matches the `answer` of the measure `name`, or None. Raises ScenarioError.
+class Ungraded(Exception):
+    """The question has no certain answer. `option` is the index of the option that causes this, if one does."""
 
-    The nearest of the options that begin with the answer or with "about" wins, or the first of two equal estimates.
+    def __init__(self, reason: str, option: int | None = None) -> None:
+        super().__init__(reason)
+        self.option = option
+
+
+def right_option(
+    name: str, answer: Value, options: list[str], rules: FormatRules, nodes: Collection[str] = ()
+) -> int:
+    """Return the index of the option that states the `answer` of the measure `name`, or else of the nearest estimate.
+
+    `nodes` has the names of the network's nodes. Raises Ungraded, or ScenarioError if all numbers are wrong.
     """
+    options = [re.sub(r"\*\*|`", "", option) for option in options]
     if answer is None:
+        raise Ungraded(f"`{name}` has no value here")
+    if isinstance(answer, Names):
+        return _only([k for k, option in enumerate(options) if _lists(answer, option, k, nodes)])
+    if isinstance(answer, str):  # a parameter that is a word
+        for k, option in enumerate(options):
+            if option != answer and not re.fullmatch(rf"[\w-]+{_EXPLANATION}", option):
+                raise Ungraded("this option is more than one word", k)
+        stated = re.compile(re.escape(answer) + _EXPLANATION)
+        return _only([k for k, option in enumerate(options) if stated.fullmatch(option)])
+    return _nearest(name, answer, options, rules)
+
+
+def quoting_option(name: str, answer: Value, written: list[str], options: list[str]) -> int | None:
+    """Return the only option that begins with the count `answer`, if its author wrote that count as `{name}`.
+
+    The built-in lessons up to format 5 stated their right option in this way, and lecturers have copied them.
+    """
+    if not isinstance(answer, int) or name.endswith("_s"):
         return None
-    if isinstance(answer, str | Names):
-        return _naming(str(answer), options, rules)
-    shown = float(figure(name, answer, rules).replace(",", ""))
-    candidates = []
-    for k, option in enumerate(options):
-        is_estimate = option.lower().startswith("about ")
-        value = _value(option, name, rules, is_estimate=is_estimate)
-        if value is not None and (is_estimate or math.isclose(value, answer) or math.isclose(value, shown)):
-            candidates.append((round(abs(value - answer), 9), is_estimate, k, value))
-    if not candidates:
-        return None
-    _, is_estimate, right, value = min(candidates)
-    if is_estimate and rules.checks_questions:
-        _check_estimate(value, answer, options, right)
+    begin = [k for k, option in enumerate(options) if re.match(rf"{answer:,}\b", option)]
+    return begin[0] if len(begin) == 1 and written[begin[0]].startswith(f"{{{name}}}") else None
+
+
+def _only(right: list[int]) -> int:
+    if len(right) != 1:
+        raise Ungraded("this option is right too", right[1]) if right else Ungraded("no option is right")
+    return right[0]
+
+
+def _nearest(name: str, answer: float, options: list[str], rules: FormatRules) -> int:
+    """Return the option that equals the answer, exactly or as a text shows it, or else the nearest estimate."""
+    text = figure(name, answer, rules)
+    amounts = [_amount(option, k, name) for k, option in enumerate(options)]
+    distances = {
+        k: (round(abs(value - answer), 9), is_estimate)
+        for k, (value, is_estimate) in enumerate(amounts)
+        if is_estimate or math.isclose(value, answer) or math.isclose(value, float(text.replace(",", "")))
+    }
+    if not distances:
+        remedy = f"an option that begins with {text}, or options that begin with `about`"
+        raise ScenarioError("Answer", text, remedy, "no option is right")
+    least = min(distances.values())
+    right = _only([k for k, distance in distances.items() if distance == least])
+    value, is_estimate = amounts[right]
+    if is_estimate and rules.checks_questions and not math.isclose(value, answer, rel_tol=1 - 1 / _FARTHEST):
+        raise Ungraded(f"the nearest estimate is far from the answer, {text}", right)
     return right
 
 
-def _check_estimate(value: float, answer: float, options: list[str], right: int) -> None:
-    """Raise ScenarioError if an option such as "more than 1 year" or "never" might be better than the nearest estimate."""
-    for option in options:
-        if _AMOUNT.search(option) and not _AMOUNT.match(option.lower().removeprefix("about ").lstrip()):
-            remedy = "an option that begins with a number or with `about`"
-            raise ScenarioError("Answer", option, remedy, "this option cannot be compared with an estimate")
-    if not math.isclose(value, answer, rel_tol=1 - 1 / _FARTHEST):
-        remedy = f"an option near {answer:g}, which is in the measure's unit"
-        raise ScenarioError("Answer", options[right], remedy, "the nearest estimate is far from the answer")
-
-
-def _naming(answer: str, options: list[str], rules: FormatRules) -> int | None:
-    """Return the first option that begins with the name or list `answer`, and not with "a1" or "a and b" for "a"."""
-    begins = rf"{re.escape(answer)}(?![\w.])"
-    patterns = [rf"{begins}(?!(?:, \S+)* and )", *([] if rules.checks_questions else [begins])]
-    return next(
-        (k for pattern in patterns for k, option in enumerate(options) if re.match(pattern, option)), None
-    )
-
-
-def _value(option: str, name: str, rules: FormatRules, *, is_estimate: bool) -> float | None:
-    """Return the amount of an option, such as "30 ms", in the unit of the measure `name`. Raises ScenarioError."""
-    amount = _AMOUNT.search(option) if is_estimate else _AMOUNT.match(option)
-    if rules.checks_questions and is_estimate and (amount is None or option[: amount.start()].split()[1:]):
-        raise ScenarioError("Answer", option, "digits after `about`", "this option has no number")
-    if amount is None:
-        return None
-    number = float((amount["grouped"] or "").replace(",", "") or amount["plain"].replace(",", "."))
+def _amount(option: str, k: int, name: str) -> tuple[float, bool]:
+    """Return the number of option `k` in the unit of the measure `name`, and whether it is an estimate."""
+    amount = _AMOUNT.fullmatch(option)
     own_unit_s = 1 if name in SECONDS or name.endswith("_s") else _DAY_S if name.endswith("_days") else None
+    if amount is None or (amount["unit"] and not own_unit_s):
+        raise Ungraded("this option is not a plain number", k)
+    number = float((amount["grouped"] or "").replace(",", "") or amount["plain"].replace(",", "."))
     if own_unit_s and amount["unit"]:
-        return number * _UNITS_S[amount["unit"]] / own_unit_s
-    rest = option[amount.end() :]
-    if rules.checks_questions and own_unit_s and rest.lstrip()[:1] not in ",;:.(":
-        units = f"a number alone, or with one of {', '.join(_UNITS_S)}"
-        raise ScenarioError("Answer", option, units, "this option has an unknown unit")
-    return number if is_estimate or not rest[:1].isalnum() else None  # "3rd" is no amount
+        number *= _UNITS_S[amount["unit"]] / own_unit_s
+    return number, bool(amount["about"])
+
+
+def _lists(answer: Names, option: str, k: int, nodes: Collection[str]) -> bool:
+    """Return whether option `k` lists exactly these nodes or ring positions."""
+    # The parts alternate between a name and a separator. An explanation begins at the first part that is no name.
+    parts = _BETWEEN_NAMES.split(option)
+    names: list[str] = []
+    for separator, part in zip(["", *parts[1::2]], parts[::2], strict=True):
+        if separator == ": " or not (part in nodes or part.isdecimal() or part == "nobody"):
+            break
+        names.append(part)
+    if not names or not re.fullmatch(_EXPLANATION, "".join(parts[2 * len(names) - 1 :])):
+        raise Ungraded("this option is not a plain list of nodes", k)
+    if names[1:] and " and " not in option and names[0].isdecimal() and answer.names == (names[0],):
+        raise Ungraded("this option can be a list, or a number with an explanation", k)
+    return set(names) - {"nobody"} == set(answer.names)

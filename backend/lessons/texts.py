@@ -5,12 +5,12 @@ from collections.abc import Callable
 from itertools import takewhile
 
 from backend.lessons.answers import Prediction
-from backend.lessons.conditions import literal
-from backend.lessons.document import LessonFile, Step, Text
+from backend.lessons.conditions import condition, literal
+from backend.lessons.document import LessonFile, Question, Step, Text
 from backend.lessons.format_rules import FormatRules
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements, target
-from backend.lessons.measures import AFTER_WARMUP, MEASURES, Moment, Value, figure, measure
-from backend.lessons.options import right_option
+from backend.lessons.measures import MEASURES, Moment, Value, figure, measure
+from backend.lessons.options import Ungraded, quoting_option, right_option
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
@@ -19,8 +19,9 @@ _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
 class Texts:
     """Fills in the placeholders of one lesson, step by step. Raises ScenarioError with file, line and remedy."""
 
-    def __init__(self, file: LessonFile) -> None:
+    def __init__(self, file: LessonFile, warnings: list[str]) -> None:
         self.file = file
+        self._warnings = warnings
         self.seen: list[dict[str, Value]] = []  # all measures at the end of each finished step
         self.goal: list[Requirement] = []
 
@@ -50,8 +51,13 @@ class Texts:
                 for quoted_step, name in _PLACEHOLDER.findall(text.text)
                 if quoted_step and int(quoted_step) == step_number
             ]
-        if step.question is not None and step.question.answer is not None:
-            names.append(step.question.answer.text)
+        if step.question is not None and (answer := step.question.answer) is not None:
+            if self.file.format.marks_options:
+                names += self.file.at_line(
+                    answer, lambda: condition(_PLACEHOLDER.sub("0", answer.text))
+                ).names
+            else:
+                names.append(answer.text)
         return [name.strip() for name in names]
 
     def filled(
@@ -80,30 +86,47 @@ class Texts:
         return [self.file.at_line(text, lambda text=text: fill(text)) for text in paragraphs]  # type: ignore[misc]
 
     def prediction(self, step: Step, now: Moment) -> Prediction | None:
-        """Return the step's question with the option that the run has shown to be right, if there is a question."""
-        question = step.question
-        if question is None:
+        """Return the step's question with its right option, if there is a question."""
+        if (question := step.question) is None:
             return None
-        assert question.answer is not None
-        answer_line = question.answer
-        answer = self.file.at_line(answer_line, lambda: measure(answer_line.text, now))
         options = self.filled(question.options, now)
-        warmup_s = now.run.scenario.warmup_s
-        if now.format.checks_questions and answer_line.text in AFTER_WARMUP and now.run.now <= warmup_s:
-            remedy = f"a step that ends after {warmup_s:g} s, or a shorter `warmup_s` in the scenario"
-            raise self.file.error(answer_line.line, "this is not measured during the warm-up", remedy)
-        right = self.file.at_line(
-            answer_line, lambda: right_option(answer_line.text, answer, options, now.format)
-        )
-        if right is None:
-            answer_text = figure(answer_line.text, answer, now.format)
-            remedy = f"an option that begins with {answer_text}, or options that begin with `about`"
-            raise self.file.error(answer_line.line, "no option is right", remedy, answer_text)
-        return Prediction(
-            question=self.filled([question.title], now)[0],
-            options=options,
-            right=right,
-        )
+        find = self._marked_option if now.format.marks_options else self._plain_option
+        right = find(question, options, now)
+        return Prediction(question=self.filled([question.title], now)[0], options=options, right=right)
+
+    def _marked_option(self, question: Question, options: list[str], now: Moment) -> int | None:
+        """Return the option that the author has marked, provided that the run confirms the line `Answer:`."""
+        assert question.answer is not None
+        line = question.answer
+        (text,) = self.filled([line], now, literal)
+        found = self.file.at_line(line, lambda: condition(text).found(now))
+        if not self.file.at_line(line, lambda: condition(text).holds(now, shown=True)):
+            remedy = "a condition that is true when the step ends; check the marked option too"
+            raise self.file.error(line.line, f"the answer is false, because the run has {found}", remedy)
+        for k, option in enumerate(options):
+            if option in options[:k]:
+                raise self.file.error(
+                    question.options[k].line, "two options are equal", "different options", option
+                )
+        return question.marked[0]
+
+    def _plain_option(self, question: Question, options: list[str], now: Moment) -> int | None:
+        """Return the option that states the value of the measure in the line `Answer:`, or warn and return None."""
+        assert question.answer is not None
+        line, nodes = question.answer, now.run.network.names
+        value = self.file.at_line(line, lambda: measure(line.text, now))
+        try:
+            return self.file.at_line(line, lambda: right_option(line.text, value, options, now.format, nodes))
+        except Ungraded as reason:
+            quoting = quoting_option(line.text, value, [option.text for option in question.options], options)
+            if quoting is not None and not now.format.checks_questions:
+                return quoting
+            place = line if reason.option is None else question.options[reason.option]
+            self._warnings.append(
+                f"{self.file.file}:{place.line}: the question is shown without a grade, because {reason}. "
+                "With `Format: 8` above the title, you can mark the right option with `[x]`."
+            )
+            return None
 
     def add_goal(self, line: Text, now: Moment) -> None:
         """Parse a line `Goal:`, and add its requirements to `goal`. Its numbers may be placeholders."""

@@ -91,6 +91,8 @@ def _print(lesson: Lesson) -> None:
             print(step.prediction.question)
             for k, option in enumerate(step.prediction.options):
                 print(f"  {'*' if k == step.prediction.right else '-'} {option}")
+            if step.prediction.right is None:
+                print("  This question has no grade.")
         if step.end > step.start:
             print(f"  … runs for {step.end - step.start:.1f} s …")
         _print_text(step.after)

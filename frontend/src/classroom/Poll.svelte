@@ -88,7 +88,9 @@
     {question}
     options={answers.map(inWords)}
     chosen={answers.findIndex((answer) => isSameAnswer(answer, poll.result ? counted : chosen))}
-    right={solved?.question === question ? options.indexOf(solved.options[solved.right] ?? '') : undefined}
+    right={solved?.question === question && solved.right !== null
+      ? options.indexOf(solved.options[solved.right] ?? '')
+      : undefined}
     votes={poll.result && answers.map(votesFor)}
     onchoose={isVoter ? (i) => give(answers[i]) : null}
   >

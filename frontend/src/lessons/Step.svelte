@@ -90,10 +90,11 @@
   {:else if step.prediction && !session.poll}
     {const { question, options, right } = $derived(step.prediction)}
     <div class="prediction" data-testid="prediction">
-      <Options {question} {options} chosen={choice} right={hasRun ? right : undefined} {onchoose} />
+      <Options {question} {options} chosen={choice} right={(hasRun ? right : null) ?? undefined} {onchoose} />
       {#if hasRun && choice !== undefined}
         <p class={['heading', ui.presenting && 'aloud']} role="status">
-          {choice === right ? 'You were right.' : 'Not quite.'}
+          {#if right === null}This question has no grade. Compare your answer with the result.
+          {:else}{choice === right ? 'You were right.' : 'Not quite.'}{/if}
         </p>
       {:else if choice !== undefined && session.followedStep && session.ownVote.unsent?.question === question}
         <p class="mute" role="status" {@attach (status) => status.scrollIntoView({ block: 'nearest' })}>

@@ -515,6 +515,8 @@ export interface Decision {
   notes: string[];
   /** a sentence if the sweep has fewer seeds than a goal needs; it is also the first of `notes` */
   provisional: string | null;
+  /** those of `notes` that say why the set-up may mislead */
+  warnings: string[];
   /** all runs have finished; a cell that lacks runs is open */
   is_final: boolean;
   axes: DecisionAxis[];
@@ -2130,8 +2132,8 @@ export interface Pong {
 export interface Prediction {
   question: string;
   options: string[];
-  /** the option that the run showed */
-  right: number;
+  /** the option that the run showed; null: the question has no grade */
+  right: number | null;
 }
 
 /** Ask what a publication would do at the moment shown. Without `node`, `fail` and `move`, cancel the last request. */

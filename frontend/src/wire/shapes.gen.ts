@@ -94,7 +94,7 @@ export const SHAPES = {
 
   Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
 
-  Decision: {"goal": "SweepGoal", "headline": "string", "notes": {"list": "string"}, "provisional": {"any": ["string", "null"]}, "is_final": "boolean", "axes": {"list": "DecisionAxis"}, "choices": {"list": "DecisionChoice"}, "cells": {"list": "DecisionCell"}},
+  Decision: {"goal": "SweepGoal", "headline": "string", "notes": {"list": "string"}, "provisional": {"any": ["string", "null"]}, "warnings": {"list": "string"}, "is_final": "boolean", "axes": {"list": "DecisionAxis"}, "choices": {"list": "DecisionChoice"}, "cells": {"list": "DecisionCell"}},
 
   DecisionAxis: {"path": "string", "title": "string", "unit": "string", "names": {"list": "string"}},
 
@@ -356,7 +356,7 @@ export const SHAPES = {
 
   Pong: {"type": {"is": ["pong"]}, "ref": "number"},
 
-  Prediction: {"question": "string", "options": {"list": "string"}, "right": "number"},
+  Prediction: {"question": "string", "options": {"list": "string"}, "right": {"any": ["number", "null"]}},
 
   Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}, "move": {"any": ["PreviewMove", "null"]}, "publishes": "boolean", "holds": "boolean"},
 

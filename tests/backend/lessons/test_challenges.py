@@ -180,11 +180,12 @@ def test_three_hops_take_exactly_three_hop_delays_whenever_they_begin(begin_s):
     assert "It took 0.03 s." in player.lesson.model_dump_json()
 
 
-def test_a_question_on_batteries_is_refused_during_the_warm_up():
+def test_a_question_on_batteries_has_no_grade_during_the_warm_up():
     text = LESSON.replace("Format: 2", "Format: 6").replace('"duration_s"', '"warmup_s": 30, "duration_s"')
     step = "## Wait\n\nShow: map\nUntil: time >= 1\n\n### How long?\n\nAnswer: battery_days\n\n- about 1\n- about 9\n\n"
-    with pytest.raises(ScenarioError, match="not measured during the warm-up"):
-        play(text.replace("## Challenge\n", step + "## Challenge\n\nShow: map"))
+    player = play(text.replace("## Challenge\n", step + "## Challenge\n\nShow: map"))
+    assert player.steps[-2].prediction.right is None
+    assert "`battery_days` has no value here" in player.warnings[0]
 
 
 def test_the_lesson_command_prints_why_each_wrong_challenge_attempt_is_rejected(tmp_path, capsys):

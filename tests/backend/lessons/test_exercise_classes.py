@@ -86,8 +86,8 @@ def states(report):
 @pytest.mark.parametrize("name", [FLOOD, ONCE])
 def test_an_exercise_is_graded_by_the_same_rules_in_class_style_and_in_declarative_style(name):
     """The browser stores a result under `rules`, so an exercise that was solved in the declared style stays solved."""
-    now, before = lessons.exercise(name).exercise, declared(name).exercise
-    assert (now.rules, now.task) == (before.rules, before.task)
+    now, before = lessons.exercise(name), declared(name)
+    assert (now.exercise.rules, now.task) == (before.exercise.rules, before.task)
 
 
 @pytest.mark.slow

@@ -85,7 +85,7 @@ def test_a_label_can_name_any_node_or_link(typed, at):
         ("## A\nShow: map unfolding", 7, "unfolding without map and ring"),
         ("## A\nShow: unfolding", 7, "flooding in the step “A” builds no ring"),
         ("Show: ring positions\n## A", 6, "without positions"),
-        ("## A\nShow: map\nShow: ring", 8, "all parts in line 7"),
+        ("## A\nShow: map\nShow: ring", 8, "such as that in line 7"),
         ("## A\nShow: " + "map " * 300, 7, "at most 1,000"),
         ("Label: a = x\n## A", 6, "outside a step"),
         ("## A\nShow: ring\n## B\nLabel: a = x", 9, "without the map"),
