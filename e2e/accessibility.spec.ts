@@ -205,7 +205,7 @@ test.describe('for newcomers', () => {
   test('axe finds no accessibility violation in the introduction @long', async ({ page }) => {
     await page.goto('/')
     await live(page)
-    await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Cut the marked link' })).toBeEnabled()
     expect(await violations(page)).toEqual([])
   })
 })

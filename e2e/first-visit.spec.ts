@@ -44,7 +44,7 @@ test('a first visit immediately shows a running network @slow', async ({ page })
   const shown = (await page.evaluate(() => performance.now())) - opened
   process.stdout.write(`first living picture after ${shown.toFixed(0)} ms\n`)
   if (MEASURING) expect(shown).toBeLessThan(2000)
-  await expect(story(page)).toContainText('All 210 nodes are correct')
+  await expect(story(page)).toContainText('All 10 nodes are correct')
   await until(page, () => window.ringcast.publications.length > 0)
   expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.returning)
 })
@@ -122,7 +122,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('the first minute', () => {
   test.use({ newcomer: true })
 
-  test('a visitor sees the ring of PSVR and the arcs of a publication, cuts a link, and watches the repair @firefox @slow', async ({
+  test('a visitor sees PSVR on its ring, cuts a link with the first click, and watches the repair and the arcs @firefox @slow', async ({
     page,
   }) => {
     const load = await holdLaterScript(page)
@@ -132,32 +132,34 @@ test.describe('the first minute', () => {
     const press = (name: string): Promise<void> => message.getByRole('button', { name, exact: true }).click()
     const state = (): Promise<unknown[]> =>
       page.evaluate(() => [window.ringcast.protocol, window.ringcast.phase])
-    await expect(message).toContainText('They run PSVR 2')
-    expect(await state()).toEqual(['psvr2', 'legitimate'])
+    await expect(message).toContainText('Click any link')
+    expect(await state()).toEqual(['psvr', 'legitimate'])
     await expect(story(page)).toBeHidden()
     const speeds = page.getByRole('combobox', { name: 'Speed' })
     await expect(speeds).toBeHidden()
     expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.newcomer)
 
-    // The caption of PSVR does not wait for the later script.
-    await newRun(page, () => press('See how PSVR works'))
-    await expect(message).toContainText('This is PSVR:')
-    load()
+    // Nothing on the first screen waits for the later script, not even the cut.
     const ring = page.getByRole('application', { name: 'Virtual ring' })
-    await expect(ring).toHaveAccessibleDescription(/^32 positions/)
-    expect(await state()).toEqual(['psvr', 'legitimate'])
-    await press('Publish')
-    await expect(page.getByTestId('arcs')).toContainText('The ring shows 9 copies')
+    await expect(ring).toHaveAccessibleDescription(/^18 positions/)
+    await expect(page.getByRole('list', { name: 'Legend' })).toContainText(/virtual ring: .*shortcut: /s)
     await expect(page.getByTestId('marked')).toBeAttached()
-
-    // The visitor prefers another link to the marked link.
-    await clickBetween(page, ['J', 'N'])
-    await expect(message).toContainText('The link J–N is cut')
+    await until(page, () => {
+      const drawn = new Set(window.ringcast.drawnMessages().map(({ picture, type }) => `${picture} ${type}`))
+      return ['network SUB', 'network PUB', 'overlay SUB', 'overlay PUB'].every((one) => drawn.has(one))
+    })
+    // The visitor prefers another link to the marked link, and clicks it on the ring.
+    await clickBetween(page, ['H', 'I'], 'Virtual ring')
+    await until(page, () => window.ringcast.commands.includes('fail-link'))
+    load()
+    await expect(message).toContainText(/The link (H–I|I–H) is cut/)
     await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('Renumber the ring')
     await expect(message).toContainText(/PSVR has healed the network in \d+\.\d\ss\./)
     expect(await state()).toEqual(['psvr', 'legitimate'])
-    await press('Publish again')
-    await expect(message).toContainText('has reached 4 of 4 subscribers.')
+    await press('Unfold the ring')
+    await press('Publish')
+    await expect(message).toContainText('has reached 3 of 3 subscribers.')
+    await expect(page.getByTestId('arcs')).toContainText(/The ring shows \d+ copies/)
     await until(page, () => !window.ringcast.playing)
     // Only the visitor moves the introduction on.
     await page.clock.install()
@@ -181,26 +183,31 @@ test.describe('the first minute', () => {
     test(`the introduction can be skipped with ${way}`, async ({ page }) => {
       await page.goto('/')
       await live(page)
-      await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()
-      await newRun(page, () => leave(page))
+      await expect(page.getByRole('button', { name: 'Cut the marked link' })).toBeVisible()
+      await leave(page)
       await until(page, () => window.ringcast.protocol === 'psvr' && window.ringcast.playing)
       await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
-      await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeHidden()
+      await expect(page.getByRole('button', { name: 'Cut the marked link' })).toBeHidden()
       await expectPane(page, 'both')
     })
 
   test('a file that is dropped during the introduction opens @long', async ({ page }) => {
     await page.goto('/')
-    await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Cut the marked link' })).toBeVisible()
     await dropFile(page, 'path.edges', 'a b\nb c\n')
     await expect(page.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
   })
 
-  test('the introduction offers to show the start-up of the network, which ends legitimate @long', async ({
+  test('the introduction ends with PSVR 2 in Leipzig, whose start-up ends legitimate @long', async ({
     page,
   }) => {
     await page.goto('/')
     await live(page)
+    await page.getByTestId('marked').getByText('Click to cut').click()
+    for (const name of ['Unfold the ring', 'Publish'])
+      await page.getByRole('button', { name, exact: true }).click()
+    await newRun(page, () => page.getByRole('button', { name: 'See PSVR 2 in Leipzig' }).click())
+    await until(page, () => window.ringcast.protocol === 'psvr2' && window.ringcast.playing)
     await newRun(page, () => page.getByRole('button', { name: 'Watch it grow from nothing' }).click())
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('growing')
     await speed(page, 5)
@@ -210,8 +217,6 @@ test.describe('the first minute', () => {
       `${(2 * (nodes - 1)).toLocaleString('en-GB')} positions`,
     )
     for (const layer of await page.evaluate(() => window.ringcast.layers)) expect(layer.wrong).toBe(0)
-    await page.getByRole('button', { name: 'Back to the introduction' }).click()
-    await expect(page.getByRole('button', { name: 'See how PSVR works' })).toBeEnabled()
   })
 })
 

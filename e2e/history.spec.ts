@@ -276,9 +276,9 @@ test.describe('a newcomer', () => {
     const before = await entries(page)
     await page.goto('/')
     await arrive(/^Introduction/, ['introduction'], () =>
-      expect(button(page, 'See how PSVR works')).toBeEnabled(),
+      expect(button(page, 'Cut the marked link')).toBeEnabled(),
     )
-    await newRun(page, () => marks.introduction.click())
+    await marks.introduction.click()
     await arrive(/^(?!Introduction).+ — Ringcast/, [], await sameRun())
     await openScenario(page, line('A line'))
     await until(page, () => window.ringcast.t > 3)

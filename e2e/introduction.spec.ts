@@ -17,39 +17,31 @@ interface Step {
 
 const STEPS: Step[] = [
   {
-    // The heading, the top bar, and the map with the labels "root" and "publishes".
-    caption: 'in a wireless mesh',
-    button: /^See how PSVR works/,
-    explains: [
-      [/subscriber/i, 'the subscribers, the filled nodes'],
-      [/\broot\b/i, 'the root, around which'],
-      [/PSVR/, 'PSVR 2, our variant of the protocol PSVR'],
-    ],
-  },
-  {
-    // The small network replaces Leipzig, and its ring unfolds beside the map.
-    caption: 'This is PSVR:',
-    button: /^Publish/,
-    explains: [
-      [/\btree\b/i, 'The bold links form a tree'],
-      [/position/i, 'one position on the ring for each visit'],
-      [/shortcut/i, 'the other links become shortcuts'],
-      [/\bring\b/i, 'on a virtual ring'],
-    ],
-  },
-  {
-    caption: 'Now break something',
+    caption: 'Click any link to cut it',
     button: /^Cut the marked link/,
-    explains: [[/\barc\b/i, 'Each pink arc is the part of the ring that one copy']],
+    explains: [
+      [/\bSUB\b/, 'SUB messages announce the subscribers'],
+      [/\bPUB\b/, 'PUB messages carry publications'],
+    ],
   },
-  { caption: 'PSVR has healed the network', button: /^Publish again/, explains: [] },
-  { caption: 'has reached 4 of 4 subscribers.', button: /^Explore/, explains: [] },
+  { caption: 'PSVR has healed the network', button: /^Unfold the ring/, explains: [] },
+  {
+    caption: 'The tree unfolds into the ring',
+    button: /^Publish/,
+    explains: [[/\bp\d/, 'one position for each visit: p0, p1']],
+  },
+  {
+    caption: 'has reached 3 of 3 subscribers.',
+    button: /^Explore/,
+    explains: [
+      [/\barc\b/i, 'Each pink arc is the part of the ring that one copy'],
+      [/PSVR 2|Leipzig/, 'See PSVR 2 in Leipzig'],
+    ],
+  },
 ]
 const NEVER_EXPLAINED = [
   /\bround/i,
   /\bwave\b/i,
-  /\bPUB\b/,
-  /\bSUB\b/,
   /legitimate/i,
   /\bflood/i,
   /overlay/i,
@@ -83,7 +75,7 @@ async function holdUnfolding(page: Page): Promise<void> {
   await page.keyboard.press('Shift+Tab')
   await expect(slider).toBeFocused()
   await slider.fill('0.7')
-  await expect.poll(positions).toHaveLength(32)
+  await expect.poll(positions).toHaveLength(18)
   await rested(page)
   const held = await positions()
   expect(await positions()).toEqual(held)
@@ -104,10 +96,10 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height })
     await page.goto('/')
     await live(page)
-    await expect(page.getByRole('heading', { name: /publish\/subscribe in a wireless mesh/ })).toBeVisible()
+    await expect(page.getByRole('heading', { name: /publish\/subscribe on a virtual ring/ })).toBeVisible()
     const message = page.getByRole('complementary', { name: 'What you see' })
     const button = message.getByRole('button').last()
-    await expect(message.getByRole('button', { name: /^See how/ })).toBeEnabled()
+    await expect(message.getByRole('button', { name: /^Cut/ })).toBeEnabled()
     await expect(async () => {
       await page.keyboard.press('Tab')
       expect(await button.evaluate((element) => element === document.activeElement)).toBe(true)
@@ -127,7 +119,7 @@ for (const [width, height] of [
       await expect(button).not.toHaveAttribute('data-left')
       await expect(button).toBeInViewport({ ratio: 1 })
       for (const [, words] of step.explains) await expect(message).toContainText(words)
-      if (k > 0) await expectPane(page, 'both')
+      await expectPane(page, 'both')
       const text = await visibleText(page)
       const unexplained = [
         ...STEPS.slice(k + 1).flatMap(({ explains }) => explains.map(([term]) => term)),
@@ -142,13 +134,13 @@ for (const [width, height] of [
         page.evaluate(() =>
           window.ringcast.pictures.some(({ kinds }) => kinds?.some(({ hidden }) => !hidden)),
         )
-      await expect.poll(drawsMessages).toBe(k < 3)
+      await expect.poll(drawsMessages).toBe(k === 0)
       // The trail of a publication during the repair must not stay on the healed map.
-      if (k === 3)
+      if (k === 1)
         await page.waitForFunction(() => window.ringcast.pictures.every(({ paths }) => !paths?.path.length))
       await rested(page)
       await expect.poll(() => coveredOrCut(page), { message: step.caption }).toEqual([])
-      if (k === 1 && width > 640) await holdUnfolding(page)
+      if (k === 2 && width > 640) await holdUnfolding(page)
       await page.keyboard.press('Enter')
     }
     await expect(message).toBeHidden()
@@ -166,32 +158,31 @@ test.describe('on a small phone', () => {
 
   test.beforeEach('switch the publisher off', async ({ page }) => {
     await page.goto('/')
-    await press(page, 'See how PSVR works')
-    await press(page, 'Publish')
-    await expect(page.getByTestId('arcs')).toContainText('The ring shows 9 copies')
-    await press(page, 'Break something')
-    await clickBetween(page, ['F', 'F'])
-    await expect(caption(page)).toContainText('Node F is off')
+    await live(page)
+    await expectPane(page, 'both')
+    await clickBetween(page, ['D', 'D'])
+    await expect(caption(page)).toContainText('Node D is off')
     await expect(page.locator('div.repair')).toBeInViewport({ ratio: 1 })
   })
 
   test('the visitor can switch the publisher off, and go on to the experiments @long', async ({ page }) => {
-    await press(page, 'Publish again')
-    await expect(caption(page)).toContainText('Node F is off, so node A has published.')
+    await press(page, 'Unfold the ring')
+    await press(page, 'Publish')
+    await expect(caption(page)).toContainText('Node D is off, so node A has published.')
     await expect(caption(page)).toContainText('has reached 3 of 3 subscribers.')
     await press(page, 'Run the paper’s experiments')
     await expect(page.locator('main.sweep')).toBeVisible()
     await page.goBack()
     await expect(page.locator('main.sweep')).toBeHidden()
     await expect(page).toHaveURL(/#s1\./)
-    await until(page, () => window.ringcast.node('F')?.alive === false)
+    await until(page, () => window.ringcast.node('D')?.alive === false)
     await expect(caption(page)).toBeHidden()
   })
 
   test('Undo takes the fault back, and ends the introduction @long', async ({ page }) => {
     await page.keyboard.press('u')
     await expect(caption(page)).toBeHidden()
-    await until(page, () => window.ringcast.node('F')?.alive === true)
+    await until(page, () => window.ringcast.node('D')?.alive === true)
     await page.setViewportSize({ width: 1280, height: 720 })
     await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
   })

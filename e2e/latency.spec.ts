@@ -3,7 +3,18 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
-import { clickNode, clickable, expect, grown, linkTo, live, menuItem, openSession, speed } from './page.ts'
+import {
+  clickable,
+  clickNode,
+  expect,
+  grown,
+  linkTo,
+  live,
+  menuItem,
+  openLeipzig,
+  openSession,
+  speed,
+} from './page.ts'
 import { pause, play } from './time.ts'
 
 const CLICKS = MEASURING ? 50 : 6
@@ -13,7 +24,7 @@ test('each click that switches a node off or on repaints it, within the limit wh
   page,
 }) => {
   test.setTimeout(180_000)
-  await page.goto('/')
+  await openLeipzig(page)
   await grown(page)
   const victim = await clickable(page)
   await clickNode(page, victim)

@@ -2,15 +2,16 @@
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
-  MESH,
   clickable,
   clickNode,
   closeDrawer,
   expect,
   live,
+  MESH,
   newRun,
   node,
   openCondition,
+  openLeipzig,
   openSession,
   rested,
   showDetails,
@@ -199,14 +200,10 @@ test.describe('a newcomer', () => {
 
   test('sees nothing covered or cut off in any step of the introduction @slow', async ({ page }) => {
     await page.goto('/')
-    const call = page.getByRole('button', { name: 'See how PSVR works' })
-    await expect(call).toBeEnabled()
-    await expectUncovered(page, 'the first screen')
-    await call.click()
     const caption = page.getByRole('complementary', { name: 'What you see' })
     const next = caption.getByRole('button').last()
-    await expect(caption).toContainText('This is PSVR')
-    for (let step = 2; await button(page, 'Skip introduction').isVisible(); step++) {
+    await expect(caption).toContainText('virtual ring')
+    for (let step = 1; await button(page, 'Skip introduction').isVisible(); step++) {
       await expect(next).toBeEnabled({ timeout: 60_000 })
       // Resizing lays the caption out afresh, so it is first checked as it has appeared.
       await expect
@@ -226,8 +223,7 @@ test.describe('a newcomer', () => {
 test('a run on Leipzig has few controls, fills most of the window, and has nothing covered @slow', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
+  await openLeipzig(page)
   await until(page, () => window.ringcast.publications.length > 0)
   await pause(page)
   await expectPane(page, 'both')

@@ -133,6 +133,17 @@ export async function openMesh(page: Page, url = ''): Promise<void> {
   await page.getByRole('button', { name: 'Play' }).click()
 }
 
+/** Opens the playground on the 210 nodes of Leipzig, which play at once, instead of its first example. */
+export async function openLeipzig(page: Page, url = ''): Promise<void> {
+  await page.route('**/api/sessions', (route) =>
+    route.continue(
+      route.request().postData()?.includes('psvr-ring') ? { postData: { example: 'first-visit' } } : {},
+    ),
+  )
+  await page.goto(`${url}/`)
+  await live(page)
+}
+
 /** Opens and returns another tab that watches this tab's session. */
 export async function watcherOf(page: Page): Promise<Page> {
   const watcher = await page.context().newPage()

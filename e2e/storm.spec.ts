@@ -1,13 +1,14 @@
 /** Tests fault storms, bursts of loss and automatic traffic. */
 import { test } from './fixtures.ts'
 import {
-  MESH,
   conditions,
   expect,
   legitimate,
   live,
+  MESH,
   newRun,
   openCondition,
+  openLeipzig,
   openMesh,
   openScenario,
   openSession,
@@ -21,8 +22,7 @@ import { story, undo } from './story.ts'
 import { openTimeline, play } from './time.ts'
 
 test('a seeded fault storm logs each fault, heals, and is undone in one step @slow', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
+  await openLeipzig(page)
   await speed(page, 10)
   await legitimate(page)
   await runCommand(page, 'Play until Neighbourhood breaks') // so that the damage is seen before it has healed

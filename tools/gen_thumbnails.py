@@ -37,6 +37,7 @@ RINGS = {
     *ARCS,
     *(f"lessons/{name}" for name in ("why-a-ring", "from-tree-to-ring", "shortcuts")),
     *(f"protocols/{name}" for name in ("psvr", "ringps", "token-ring")),
+    "examples/psvr-ring",
     "examples/ringps-walk",
 }
 """The cards whose subject is the virtual ring."""

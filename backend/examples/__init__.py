@@ -18,6 +18,7 @@ from engine.documents.wording import one_of
 
 FOLDER = Path(__file__).parent
 ORDER = (
+    "psvr-ring",
     "first-visit",
     "psvr-fig5",
     "psvr-fig4",
@@ -102,7 +103,7 @@ def _sweep(name: str) -> dict[str, Any]:
 
 
 def listed(*, sweeps: bool = True) -> list[Example]:
-    """Return the example scenarios, beginning with that for a first visit, and then the sweeps if `sweeps` is set."""
+    """Return the example scenarios, beginning with that of the first screen, and then the sweeps if `sweeps` is set."""
     scenarios = [
         Example(name=name, title=example["title"], summary=example["summary"])
         for name, example in _all().items()

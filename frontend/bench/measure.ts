@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util'
 import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test'
 import { createServer } from 'vite'
 import { ARGUMENTS, findBrowser } from '../../e2e/browser.ts'
+import { openLeipzig } from '../../e2e/page.ts'
 import { Server } from '../../e2e/server.ts'
 import { PAGE_FILE } from '../../e2e/staticHost.ts'
 import { watchCpu, type Cpu } from './cpu.ts'
@@ -93,11 +94,11 @@ const wait = (page: Page, count: number): Promise<void> =>
     count,
   )
 
-/** Measures the frame time of the first example beside flooding, with the real server. */
+/** Measures the frame time of the run in Leipzig beside flooding, with the real server. */
 async function timeComparison(page: Page, session: CDPSession): Promise<void> {
   const real = await Server.start()
   try {
-    await page.goto(real.url)
+    await openLeipzig(page, real.url)
     await page.getByRole('button', { name: 'Skip introduction' }).click()
     await page.getByRole('banner').locator('.pick').click()
     await page

@@ -1,5 +1,6 @@
 /** Measures how long the web UI needs to show another moment of a long run, with the real server. */
 import type { Browser, Page } from '@playwright/test'
+import { openLeipzig } from '../../e2e/page.ts'
 import { Server } from '../../e2e/server.ts'
 
 const SEEKS = 60
@@ -9,14 +10,13 @@ const PRESS_MS = 80
 /** The pause between two clicks, in which a user would look at the picture. */
 const LOOK_MS = 300
 
-/** Milliseconds from releasing the pointer to the picture, ascending, for moments all over the first example. */
+/** Milliseconds from releasing the pointer to the picture, ascending, for moments all over a run in Leipzig. */
 export async function timeSeeks(browser: Browser): Promise<number[]> {
   const server = await Server.start()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   try {
     await page.addInitScript(() => localStorage.setItem('ringcast.introduced', '1'))
-    await page.goto(server.url)
-    await page.waitForFunction(() => window.ringcast?.live)
+    await openLeipzig(page, server.url)
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('100')
     await page.waitForFunction((t) => window.ringcast.t > t, LONG_S, { timeout: 600_000 })
     await page.getByRole('button', { name: 'Pause' }).click()

@@ -79,7 +79,7 @@ def open_line(browser, http, home):
 def test_the_first_screen_shows_a_running_network(browser, home):
     browser.open(home)
     browser.wait(f"{LIVE} && ringcast.drawn > 0 && {PAINTED}")
-    assert browser.js("return [isSecureContext, ringcast.nodes().length]") == [False, 210]
+    assert browser.js("return [isSecureContext, ringcast.nodes().length]") == [False, 10]
 
 
 def test_a_preview_a_cut_link_and_a_share_link(browser, open_line):

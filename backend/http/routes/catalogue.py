@@ -240,7 +240,7 @@ async def check_radio(body: RadioAsked) -> RadioSummary:
 
 @router.get("/examples", Where.SERVER, Cost.FREE)
 async def all_examples(server: Server) -> list[examples.Example]:
-    """The example scenarios, beginning with `first-visit`, and example sweeps if sweeps are allowed."""
+    """The example scenarios, beginning with that of the first screen, and example sweeps if sweeps are allowed."""
     return examples.listed(sweeps=server.settings.max_sweeps > 0)
 
 

@@ -1,6 +1,6 @@
 <!--
-  Drives the steps of the introduction that run PSVR. Each caption explains the terms that its step brings onto the
-  screen.
+  Drives the steps of the introduction, and words them from the repair on. Each caption explains the terms that its step
+  brings onto the screen.
 -->
 <script lang="ts">
   import { tick, untrack } from 'svelte'
@@ -8,48 +8,45 @@
   import { outcomeOf, soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { introduction, RING_WORDS, type Caption, type Chapter } from '../state/introduction.svelte'
+  import { introduction, type Caption, type Chapter } from '../state/introduction.svelte'
   import { allowAnotherEntry } from '../state/navigation.svelte'
+  import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
-  import { panes } from '../structure/panes.svelte'
+  import { asProblem } from '../wire/api'
   import { inPage } from '../wire/connection'
   import type { Publication } from '../wire/messages.gen'
   import { isFault, REPAIR_SPEED, repairWords, SUGGESTED } from './fault'
 
-  let { chapter, show }: { chapter: Exclude<Chapter, 'city'>; show: (caption: Caption | null) => void } =
-    $props()
+  let { chapter, show }: { chapter: Chapter; show: (caption: Caption | null) => void } = $props()
 
-  const AGAIN = 'is anybody there?'
+  const OWN_DATA = 'is anybody there?'
   const NO_PUBLICATION = -1
   /** The tree stands still for this time before it unfolds. */
   const REST_MS = 800
-  /** At this speed, one can follow how the arcs grow. */
+  /** At this speed, one can follow the messages and the arcs. */
   const PUBLICATION_SPEED = 0.5
 
   const id = untrack(() => run.session)
   const own = $derived(run.welcomed ? run.events.slice(session.firstOwn) : [])
   const fault = $derived(own.find(isFault))
   const first = $derived(run.welcomed ? run.publications[0] : undefined)
-  const again = $derived(run.publications.findLast(({ data }) => data === AGAIN))
-  /** The publication that the caption is about. */
-  const subject = $derived(
-    chapter === 'arcs' || chapter === 'fault' ? first : chapter === 'healed' ? again : undefined,
-  )
+  /** The visitor's publication. */
+  const subject = $derived(run.publications.findLast(({ data }) => data === OWN_DATA))
   const hasArrived = $derived(subject?.final ?? false)
   const watch = $derived(run.summary?.stopwatch)
-  const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
+  const isHealed = $derived(watch?.phase === 'legitimate' && watch.cause?.effect === 'fault')
   let asking = $state(false)
   /** The most commands that the visitor has had in this run. Only Undo takes a command away. */
   let mostOwn = 0
 
-  /** Publishes again from the earlier publisher if it still works, so that only the fault can change the route. */
-  async function publishAgain(): Promise<void> {
+  /** Publishes from the example's publisher if it still works, so that only the fault can change the route. */
+  async function publish(): Promise<void> {
     const node = [first?.node, ...run.world.ids].find((one) => one !== undefined && alive(run.indexOf(one)))
     if (node === undefined) return
     asking = true
-    if (await act({ do: 'publish', node, ...run.topic(), data: AGAIN })) introduction.leave('repair')
+    if (await act({ do: 'publish', node, ...run.topic(), data: OWN_DATA })) introduction.publish()
     asking = false
   }
 
@@ -61,15 +58,29 @@
     sweepPage.open(null)
   }
 
+  /** Ends the introduction with the mesh of Leipzig, either at work or from the moment at which its nodes start. */
+  async function openLeipzig(grows = false): Promise<void> {
+    try {
+      if (!(await opening.replace({ example: 'first-visit', ...(grows && { from_s: 0 }) }))) return
+    } catch (error) {
+      return notices.showError('The run could not be started', asProblem(error))
+    }
+    introduction.end()
+    notices.describeRun(
+      grows ? 'The nodes have just been switched on' : 'This is a wireless mesh in Leipzig',
+      grows ? 'They now find each other.' : 'Its 210 nodes run PSVR 2, our variant, which recovers sooner.',
+      { label: grows ? 'Again' : 'Watch it grow from nothing', run: () => void openLeipzig(true) },
+    )
+  }
+
   // Keys and the chart can change the run or open a panel. The captions would then be false, so the visitor takes over.
   $effect(() => {
-    const others = own.filter((event) => event !== fault && event.data !== AGAIN)
+    const others = own.filter((event) => event !== fault && event.data !== OWN_DATA)
     mostOwn = Math.max(mostOwn, own.length)
     const isUndone = run.welcomed && own.length < mostOwn
-    const isEarly = fault && (chapter === 'tree' || chapter === 'ring')
     const hasLeft = run.session !== id || run.looksBack || ui.why !== null || ui.setup !== null
-    if (others.length || isUndone || isEarly || hasLeft) introduction.end()
-    else if (fault && (chapter === 'arcs' || chapter === 'fault')) introduction.chapter = 'repair'
+    if (others.length || isUndone || hasLeft) introduction.end()
+    else if (fault) introduction.leave('cut')
   })
 
   $effect(() => {
@@ -82,6 +93,7 @@
   })
   // The publications during the repair would hide the amber nodes, and must not replace the subject of a caption.
   $effect(() => {
+    if (chapter === 'cut') return
     run.shownPublication = subject?.number ?? NO_PUBLICATION
     return () => (run.shownPublication = null)
   })
@@ -93,12 +105,11 @@
   // The run pauses while its caption is read, and resumes when the visitor continues.
   const waits = $derived(
     {
+      cut: false,
+      repair: isHealed,
       tree: true,
       ring: true,
       arcs: introduction.unfolded < 1 || hasArrived,
-      fault: true,
-      repair: isHealed,
-      healed: hasArrived,
     }[chapter],
   )
   let isHeld = false
@@ -125,42 +136,30 @@
   const newPublisher = ({ node }: Publication): string =>
     first && node !== first.node ? `Node ${first.node} is off, so node ${node} has published. ` : ''
   const ring = (): Caption => ({
-    ...RING_WORDS,
-    next: run.welcomed ? () => introduction.publish() : null,
+    title: 'The tree unfolds into the ring.',
+    text: 'A walk around the tree gives a node one position for each visit: p0, p1 and so on.',
+    action: 'Publish',
+    next: asking ? null : () => void publish(),
   })
-  const cut = (): Pick<Caption, 'action' | 'next'> => ({
-    action: 'Cut the marked link',
-    next: introduction.asksForFault ? () => void introduction.cause(() => act(SUGGESTED)) : null,
-  })
-  const CAPTIONS: Record<typeof chapter, () => Caption> = {
+  const CAPTIONS: Record<Chapter, () => Caption | null> = {
+    cut: () => null,
+    repair: () => ({
+      ...repairWords(fault ?? SUGGESTED, run.summary, isHealed ? (watch?.took_s ?? null) : null),
+      action: 'Unfold the ring',
+      next: isHealed ? () => introduction.leave('repair') : null,
+    }),
     tree: ring,
     ring,
     arcs: () => ({
       title: 'PSVR divides the ring among the copies.',
-      text: `Each pink arc is the part of the ring that one copy of the publication must serve.${
-        hasArrived && !panes.cramped ? ' Now break something: choose any link or node on the map.' : ''
+      text: `Each pink arc is the part of the ring that one copy must serve. ${
+        subject ? `${newPublisher(subject)}The publication has reached ${arrivals(subject)}.` : ''
       }`,
-      ...(panes.cramped
-        ? { action: 'Break something', next: hasArrived ? () => introduction.leave('arcs') : null }
-        : cut()),
-    }),
-    fault: () => ({
-      title: 'This is PSVR’s route on the map.',
-      text: 'Now break something: choose any link or node.',
-      ...cut(),
-    }),
-    repair: () => ({
-      ...repairWords(fault ?? SUGGESTED, run.summary, isHealed ? (watch?.took_s ?? null) : null),
-      action: 'Publish again',
-      next: isHealed && !asking ? () => void publishAgain() : null,
-    }),
-    healed: () => ({
-      title: 'This is PSVR after the repair.',
-      text: again ? `${newPublisher(again)}The publication has reached ${arrivals(again)}.` : '',
-      // Sweeps need a server.
-      ...(inPage
-        ? {}
-        : { other: { label: 'Run the paper’s experiments', run: () => void openExperiments() } }),
+      others: [
+        { label: 'See PSVR 2 in Leipzig', run: () => void openLeipzig() },
+        // Sweeps need a server.
+        ...(inPage ? [] : [{ label: 'Run the paper’s experiments', run: () => void openExperiments() }]),
+      ],
       action: 'Explore',
       next: () => introduction.end(),
       busy: !hasArrived,

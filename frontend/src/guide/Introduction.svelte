@@ -1,15 +1,13 @@
 <!--
   Shows the introduction's caption instead of the story line. It keeps one live region and one main button through all
-  steps, so that each caption is announced and the keyboard focus stays where it is. The steps that run PSVR are in the
-  later script.
+  steps, so that each caption is announced and the keyboard focus stays where it is. Only the first caption is in the
+  first script.
 -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
-  import { introduction, RING_WORDS, type Caption } from '../state/introduction.svelte'
-  import { notices } from '../state/notices.svelte'
-  import { FIRST_VISIT, opening, PSVR_EXAMPLE } from '../state/open.svelte'
+  import { introduction, type Caption } from '../state/introduction.svelte'
   import Lazy from '../ui/Lazy.svelte'
-  import { asProblem } from '../wire/api'
+  import { SUGGESTED } from './fault'
 
   /** The unfolding has faded in at this point, and still shows the map. */
   const FOLDED = 0.06
@@ -18,41 +16,27 @@
   const uid = $props.id()
   let later = $state.raw<Caption | null>(null)
 
-  const caption = $derived<Caption>(
-    chapter !== 'city'
-      ? (later ?? { ...RING_WORDS, next: null })
-      : {
-          title: 'This is publish/subscribe in a wireless mesh in Leipzig.',
-          text: 'Pink shows a publication on its way to the subscribers, the filled nodes. The square is the root, around which the others organise themselves. They run PSVR 2, our variant of the protocol PSVR.',
-          other: { label: 'Watch it grow from nothing', run: () => void growFromNothing() },
-          action: 'See how PSVR works',
-          next: run.welcomed && !opening.busy ? () => void openPsvr() : null,
-        },
+  const verb = matchMedia('(hover: none)').matches ? 'Tap' : 'Click'
+  const caption = $derived<Omit<Caption, 'text'>>(
+    later ?? {
+      title: 'PSVR: publish/subscribe on a virtual ring',
+      action: 'Cut the marked link',
+      next: run.welcomed && introduction.asksForFault ? () => void introduction.cause(SUGGESTED) : null,
+    },
   )
-
-  async function openPsvr(): Promise<void> {
-    try {
-      if (await opening.replace({ example: PSVR_EXAMPLE, play: false })) introduction.leave('city')
-    } catch (error) {
-      notices.showError('The introduction cannot continue', asProblem(error))
-    }
-  }
-
-  /** Starts the first example anew, with nodes that know nothing of each other. */
-  async function growFromNothing(): Promise<void> {
-    introduction.end()
-    if (!(await opening.replace({ example: FIRST_VISIT, from_s: 0 }))) return
-    notices.describeRun('The nodes have just been switched on', 'They now find each other.', {
-      label: 'Back to the introduction',
-      run: () => void opening.introduce(),
-    })
-  }
 </script>
 
-<aside aria-label="What you see">
+<aside aria-label="What you see" class={{ first: !later }}>
   <div class="text" id={uid} aria-live="polite" aria-atomic="true" aria-busy={caption.busy}>
     <h2>{caption.title}</h2>
-    <p>{caption.text}</p>
+    {#if later}<p>{later.text}</p>
+    {:else}
+      <p>
+        <b class="pill sub">SUB</b> messages announce the subscribers, and
+        <b class="pill pub">PUB</b>&nbsp;messages carry publications to them.
+        <strong>{verb} any link to cut it, and watch the repair.</strong>
+      </p>
+    {/if}
   </div>
   <div class="actions">
     {#if chapter === 'tree' || chapter === 'ring'}
@@ -71,7 +55,13 @@
         Ring
       </label>
     {/if}
-    {#if caption.other}<button class="link" onclick={caption.other.run}>{caption.other.label}</button>{/if}
+    {#if caption.others}
+      <div class="others">
+        {#each caption.others as other (other.label)}
+          <button class="link" onclick={other.run}>{other.label}</button>
+        {/each}
+      </div>
+    {/if}
     <!-- A disabled button would lose the focus. -->
     <button
       id="next-step"
@@ -84,7 +74,7 @@
     </button>
   </div>
 </aside>
-{#if chapter && chapter !== 'city'}
+{#if chapter}
   <Lazy part={() => import('./Captions.svelte')} quiet {chapter} show={(shown) => (later = shown)} />
 {/if}
 
@@ -114,6 +104,31 @@
     line-height: 1.4;
     color: var(--ink-2);
     text-wrap: pretty;
+  }
+  strong {
+    display: block;
+    font-weight: 650;
+    color: var(--ink);
+  }
+  /* As in the pictures. */
+  .pill {
+    padding: 0.1em 0.5em;
+    border-radius: 1em;
+    font-size: 0.85em;
+    color: var(--paper);
+  }
+  .sub {
+    background: var(--sub);
+  }
+  .pub {
+    background: var(--pub);
+  }
+  .others {
+    display: grid;
+    justify-items: end;
+  }
+  .others .link {
+    min-height: 24px;
   }
   .actions,
   label {
@@ -174,12 +189,32 @@
       justify-content: flex-end;
       gap: 12px;
     }
-    .link {
-      white-space: normal;
-    }
     .solid {
       min-width: 8em;
       height: 44px;
+    }
+    /* The button stands beside the title, because the first screen needs the height for both pictures. */
+    .first {
+      position: relative;
+      padding-top: 8px;
+    }
+    .first h2 {
+      min-height: 44px;
+      padding-right: 116px;
+      font-size: min(17px, 4.9cqw);
+      align-content: center;
+    }
+    .first .actions {
+      position: absolute;
+      right: 0;
+    }
+    .first .solid {
+      width: 108px;
+      min-width: 0;
+      padding: 0 8px;
+      font-size: 13px;
+      line-height: 1.2;
+      white-space: normal;
     }
   }
 </style>

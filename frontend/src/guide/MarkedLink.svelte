@@ -1,17 +1,18 @@
-<!-- Marks the link that the introduction suggests cutting. -->
+<!-- Marks the link that the introduction suggests cutting. A click on the mark or on its label cuts the link too. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
+  import type { TopologyView } from '../canvas/map'
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { SUGGESTED } from './fault'
 
-  /** Where a node is in the picture, px. */
-  let { find }: { find: (node: number) => Point } = $props()
+  let { view, verb }: { view: TopologyView; verb: string } = $props()
 
   let at = $state.raw<Point | null>(null)
   $effect(() =>
     onTick(() => {
-      const [a, b] = SUGGESTED.link.map((id) => find(run.indexOf(id)))
+      const [a, b] = SUGGESTED.link.map((id) => view.screenOf(run.indexOf(id)))
       if (!a || !b) return
       const now = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }
       if (!at || Math.abs(now.x - at.x) + Math.abs(now.y - at.y) > 0.5) at = now
@@ -20,8 +21,15 @@
 </script>
 
 {#if at}
-  <span class="rings" style:left="{at.x}px" style:top="{at.y}px" data-testid="marked" aria-hidden="true">
-    <i></i><i></i>
+  <span
+    class="rings"
+    style:left="{at.x}px"
+    style:top="{at.y}px"
+    data-testid="marked"
+    aria-hidden="true"
+    onclick={() => void introduction.cause(SUGGESTED)}
+  >
+    <i></i><i></i><b>{verb} to cut</b>
   </span>
 {/if}
 
@@ -29,7 +37,7 @@
   .rings {
     position: absolute;
     z-index: 5;
-    pointer-events: none;
+    cursor: pointer;
   }
   .rings::before,
   i {
@@ -39,17 +47,35 @@
     width: 26px;
     height: 26px;
     margin: -13px;
-    border: 3px solid var(--sub);
+    border: 2px solid var(--ink);
     border-radius: 50%;
   }
   .rings::before {
     box-shadow: 0 0 0 2px var(--paper);
   }
+  b {
+    position: absolute;
+    left: 20px;
+    translate: 0 -50%;
+    padding: 0.2em 0.7em;
+    border-radius: 5px;
+    background: var(--ink);
+    color: var(--paper);
+    font-size: 13px;
+    font-weight: 650;
+    white-space: nowrap;
+  }
   i {
+    pointer-events: none;
     animation: pulse 1.6s ease-out infinite;
   }
   i + i {
     animation-delay: 0.8s;
+  }
+  @media (max-width: 899px) {
+    .rings {
+      scale: 0.85;
+    }
   }
   @keyframes pulse {
     from {

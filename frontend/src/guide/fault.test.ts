@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { repairWords, SUGGESTED } from './fault'
 
 it('names the link or the node that the visitor has chosen', () => {
-  expect(repairWords(SUGGESTED, null, null).title).toMatch(/^The link F–K is cut/)
+  expect(repairWords(SUGGESTED, null, null).title).toMatch(/^The link A–E is cut/)
   expect(repairWords({ do: 'fail-node', node: 'G' }, null, null).title).toMatch(/^Node G is off/)
 })
 

@@ -5,8 +5,8 @@ import type { ScenarioEvent } from '../run/scenario'
 import type { Caption } from '../state/introduction.svelte'
 import { timeText } from '../util/timeText'
 
-/** The link that the introduction suggests. It belongs to the tree and to the first publication's route. */
-export const SUGGESTED = { do: 'fail-link', link: ['F', 'K'] } satisfies ScenarioEvent
+/** The link that the introduction suggests. It belongs to the tree and to the route of the publications. */
+export const SUGGESTED = { do: 'fail-link', link: ['A', 'E'] } satisfies ScenarioEvent
 /** The repair waits for PSVR's timers, so it is shown at this speed. */
 export const REPAIR_SPEED = 5
 

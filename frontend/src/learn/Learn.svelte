@@ -32,11 +32,9 @@
     ui.lesson = { name: card.name, step: returns && left ? left.step : 1, result: null, returns }
   }
 
-  /**
-   * Puts a card for the introduction first. It uses the first example and its picture, so that example moves to the end.
-   */
-  const withIntroduction = ([first, ...others]: GalleryCard[]): GalleryCard[] =>
-    first ? [{ ...first, ...INTRODUCTION }, ...others, first] : []
+  /** The first example is the run of the introduction, so its card starts the introduction. */
+  const withIntroduction = (cards: GalleryCard[]): GalleryCard[] =>
+    cards.map((card, i) => (i ? card : { ...card, ...INTRODUCTION }))
 
   pauseHiddenRun()
   // These panels belong to the run, so opening one of them leaves Learn.

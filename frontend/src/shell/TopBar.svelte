@@ -38,7 +38,7 @@
   {#if introduces}
     <span class="grow"></span>
     <button class="ghost" onclick={() => showView('Learn')}>Learn</button>
-    <button class="ghost" onclick={() => void opening.skipIntroduction()}>Skip introduction</button>
+    <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
   {:else}
     <div class="menu">
       <Popover label="Menu" bind:open={isMenuOpen} buttonClass="icon" buttonLabel="Menu">

@@ -1,18 +1,19 @@
 <!-- Shows the map of a run. In a comparison, an action on one map applies to all runs. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { act, isClient } from '../commands/actions'
+  import { isClient } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
   import { wrongOf } from '../canvas/wrong'
   import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import MarkedLink from '../guide/MarkedLink.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { count, plural } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { opening } from '../state/open.svelte'
-  import { idsAt, nodeCount } from '../run/model'
+  import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -93,26 +94,22 @@
   )
 
   /** Returns the padding of the map, which is wider for a small network because its nodes are large. */
-  function padding(nodes = shown.world.n): Padding {
+  function padding(): Padding {
     // With room for the walk around the tree, a held unfolding leaves the nodes where they take the clicks.
     if (panes.holdsUnfolding) return { top: 110, right: 88, bottom: 88, left: 88 }
-    const side = (nodes <= 40 ? 44 : 26) - (media.compact ? 8 : 0)
-    // The chart of a compared run, or the ring on a phone, leaves the map little height.
-    if (comparison.compares || panes.stacks) return { top: 20, right: side, bottom: 22, left: side }
+    const side = (shown.world.n <= 40 ? 44 : 26) - (media.compact ? 8 : 0)
+    // The chart of a compared run, or a phone's ring or first caption, leaves the map little height.
+    const isLow = comparison.compares || panes.stacks || (media.flat && introduction.chapter === 'cut')
+    if (isLow) return { top: 20, right: side, bottom: 22, left: side }
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
 
-  /** Handles a click on the map: completes a pending command, causes the introduction's fault, or selects what was hit. */
+  /** Handles a click on the map: completes a pending command, or passes on what was hit. */
   function pick(hit: Pointed | null, at: Point, via: Via): void {
     const { placing } = ui
     if (lifts) return void (hand = { of: placing, at, isDropped: true })
     if (placing) return drop(at, hit)
-    if (!introduction.chapter) return inputOf(shown).onPick(hit, at, via)
-    const [a, b] = hit ? idsAt(run.world, hit) : []
-    if (a === undefined) return
-    void introduction.cause(() =>
-      act(b === undefined ? { do: 'fail-node', node: a } : { do: 'fail-link', link: [a, b] }),
-    )
+    inputOf(shown).onPick(hit, at, via)
   }
 
   /** Completes the command that waits for a position on the map. */
@@ -207,7 +204,7 @@
 >
   <div class={['host fill', ui.placing && (ui.placing.via ? 'dragging' : 'placing')]} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
-  {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
+  {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding()} />{/if}
   {#if view && hasAir}
     <Lazy part={() => import('../air/map/Floods.svelte')} quiet {view} {shown} />
   {/if}
@@ -221,9 +218,7 @@
         hand={ownHand}
       />{/key}
   {/if}
-  {#if view && introduction.asksForFault}
-    <Lazy part={() => import('../guide/MarkedLink.svelte')} quiet find={(node) => view!.screenOf(node)} />
-  {/if}
+  {#if view && run.summary && introduction.asksForFault}<MarkedLink {view} {verb} />{/if}
   {#if view && session.poll?.result && session.poll.asked.about !== 'option'}
     <Lazy part={() => import('../classroom/HeatMap.svelte')} quiet find={(node) => view!.screenOf(node)} />
   {/if}

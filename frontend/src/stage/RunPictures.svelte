@@ -45,7 +45,7 @@
   /** The panes move to their new positions instead of jumping. */
   let glides = $state(false)
 
-  const chosen = $derived(introduction.showsRing ? 'introduction' : ui.pane)
+  const chosen = $derived(introduction.chapter === 'ring' ? 'introduction' : ui.pane)
 
   // Only the user's choice is animated. A pane that comes or goes for another reason does so at once.
   let before = untrack(() => ({ pane, overlay, chosen }))

@@ -5,6 +5,7 @@
 <script lang="ts">
   import Cards from '../cards/Cards.svelte'
   import Introduction from '../guide/Introduction.svelte'
+  import Key from '../guide/Key.svelte'
   import { hasChart, hasRepair } from '../repair/hasRepair'
   import RepairChart from '../repair/RepairChart.svelte'
   import { run } from '../run/run.svelte'
@@ -100,7 +101,7 @@
     'stage',
     narrow && 'narrow',
     media.flat && 'flat',
-    introduction.chapter && 'introducing',
+    introduction.chapter && ['introducing', introduction.chapter],
     ui.presenting && 'presenting',
     comparison.compares && 'compares',
     hasSwitch && 'switches',
@@ -143,6 +144,7 @@
         {#if !ui.tint && (hasLegend || media.phone)}<Legend />{/if}
       </Cards>
     {/if}
+    {#if introduction.chapter === 'cut' && run.summary}<Key />{/if}
     {#if ui.tint}
       <Lazy part={() => import('../radioUse/TintLegend.svelte')} quiet tint={ui.tint} />
     {:else if hasLegend && (!hasCards || heading === 'card')}<Legend />{/if}
@@ -233,7 +235,10 @@
     --story: 104px;
   }
   .introducing.narrow {
-    --story: 196px;
+    --story: 180px;
+  }
+  .introducing.narrow.cut {
+    --story: 118px;
   }
   .introducing.flat {
     --story: 96px;

@@ -1,4 +1,4 @@
-<!-- Shows the network of a first visit as a still picture, until its run has opened. -->
+<!-- Shows the first example's network as a still picture, until its run has opened. -->
 <script lang="ts">
   import type { StaticNetwork } from '../wire/api'
   import type { Padding } from '../canvas/types'
@@ -11,7 +11,7 @@
   let network = $state.raw<StaticNetwork | null>(null)
 
   $effect(() => {
-    api.network(name).then(
+    api.exampleNetwork(name).then(
       (found) => (network = found),
       () => undefined, // whoever opens the run says what is wrong
     )

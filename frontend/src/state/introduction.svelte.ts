@@ -1,12 +1,14 @@
 /**
- * Holds the state of the introduction. A visitor sees a publication in Leipzig, under PSVR 2. Then a small network runs
- * PSVR: its tree unfolds into the ring, a publication draws its arcs, the visitor causes a fault, the network heals, and
- * the next publication arrives. The tree unfolds by itself, and the visitor advances all other chapters.
+ * Holds the state of the introduction. A visitor sees PSVR at work in a small network, and cuts a link. The network heals,
+ * its tree unfolds into the ring, and a publication draws its arcs. The tree unfolds by itself, and the visitor advances
+ * all other chapters.
  */
+import type { ScenarioEvent } from '../run/scenario'
+import { session } from '../run/session.svelte'
 import { inBrowser, saveText } from '../util/storage'
+import { notices } from './notices.svelte'
 
-/** The chapter `fault` is only for a stage with room for one picture. Otherwise, `arcs` asks for the fault. */
-const CHAPTERS = ['city', 'tree', 'ring', 'arcs', 'fault', 'repair', 'healed'] as const
+const CHAPTERS = ['cut', 'repair', 'tree', 'ring', 'arcs'] as const
 export type Chapter = (typeof CHAPTERS)[number]
 
 export interface Caption {
@@ -15,17 +17,10 @@ export interface Caption {
   /** The label of the main button, and what it does; null: the visitor has to wait. */
   action: string
   next: (() => void) | null
-  /** A second button, which leaves the introduction. */
-  other?: { label: string; run: () => void }
+  /** Further buttons, which leave the introduction. */
+  others?: { label: string; run: () => void }[]
   /** The text is still changing, so screen readers wait. */
   busy?: boolean
-}
-
-/** The first caption about PSVR. It is in the first script, because it must not wait for the later script. */
-export const RING_WORDS = {
-  title: 'This is PSVR: publish/subscribe on a virtual ring.',
-  text: 'The bold links form a tree. A walk around it gives a node one position on the ring for each visit, and the other links become shortcuts.',
-  action: 'Publish',
 }
 
 const KEY = 'ringcast.introduced'
@@ -49,7 +44,7 @@ class Introduction {
     } catch {
       return // it would appear every time
     }
-    this.chapter = 'city'
+    this.chapter = 'cut'
     this.hasArrived = this.hasFault = false
   }
 
@@ -61,17 +56,19 @@ class Introduction {
     else this.end()
   }
 
-  /** Moves on to the first publication, even if the tree has not unfolded yet. */
+  /** Moves on to the visitor's publication, even if the tree has not unfolded yet. */
   publish(): void {
-    this.chapter = 'arcs'
+    if (this.chapter) this.chapter = 'arcs'
     this.held = null
   }
 
-  /** Causes the visitor's only fault, if it is asked for. `act` tells whether the server has accepted the fault. */
-  async cause(act: () => Promise<boolean>): Promise<void> {
+  /** Causes the visitor's only fault, if it is asked for. */
+  async cause(fault: ScenarioEvent): Promise<void> {
     if (!this.asksForFault) return
     this.hasFault = true
-    this.hasFault = await act()
+    const outcome = await session.command(fault)
+    this.hasFault = outcome.ok
+    if (!outcome.ok) notices.showError('That was refused', outcome.problem)
   }
 
   end(): void {
@@ -81,11 +78,12 @@ class Introduction {
   }
 
   get asksForFault(): boolean {
-    return (this.chapter === 'arcs' || this.chapter === 'fault') && this.hasArrived && !this.hasFault
+    return this.chapter === 'cut' && !this.hasFault
   }
 
-  get showsRing(): boolean {
-    return this.chapter !== null && this.chapter !== 'city' && this.chapter !== 'tree'
+  /** The ring has neither numbers nor arcs until a caption explains them. */
+  get isPlain(): boolean {
+    return this.chapter === 'cut' || this.chapter === 'repair'
   }
 
   /** The map shows no trails, so that the fault and the amber nodes stand out. */
@@ -93,9 +91,9 @@ class Introduction {
     return this.chapter === 'repair'
   }
 
-  /** The example's own publications are not drawn during the repair, or while the run is paused afterwards. */
+  /** Messages would flash by during the repair, and would hang in the air while the run waits for the visitor. */
   get hidesMessages(): boolean {
-    return this.isQuiet || (this.chapter === 'healed' && this.hasArrived)
+    return this.chapter !== null && this.chapter !== 'cut' && (this.chapter !== 'arcs' || this.hasArrived)
   }
 }
 

@@ -31,10 +31,8 @@ import { afterExpiry, newRunKey, visitedRuns, type Opened, type VisitedRun } fro
 import { CLOSE } from '../wire/messages.gen'
 import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
-export const FIRST_VISIT = 'first-visit'
-/** The example with the paper's PSVR. It opens just before its first publication. */
-export const PSVR_EXAMPLE = 'psvr-mesh'
-export const FIRST_NETWORK = 'leipzig'
+/** The example of the first screen, which the server has prepared. */
+const FIRST_EXAMPLE = 'psvr-ring'
 
 /** Why no run can be shown. */
 export type Obstacle =
@@ -56,7 +54,7 @@ class Opening {
   obstacle = $state.raw<Obstacle | null>(null)
   /** A session is being created. */
   busy = $state(false)
-  /** The network to show until the run is there. */
+  /** The example whose network is shown until the run is there. */
   still = $state<string | null>(null)
   /** The key of the run that is shown, or is being opened: see visitedRuns.ts. */
   key = $state('')
@@ -229,13 +227,13 @@ class Opening {
   /** Opens the first example, and begins the introduction unless the web UI is embedded or shows Learn. */
   private async firstVisit(isWanted: () => boolean): Promise<void> {
     this.from = this.link = ''
-    this.still = FIRST_NETWORK
+    this.still = FIRST_EXAMPLE
     const again = this.introducing
     // The introduction would take the faults of a run that is still shown for the visitor's first action.
     const waits = run.session !== ''
     const introduces = (): boolean => !embedding && ui.lesson !== 'all'
     if (introduces() && !waits) introduction.begin(again)
-    const created = await this.create({ example: FIRST_VISIT }, isWanted)
+    const created = await this.create({ example: FIRST_EXAMPLE }, isWanted)
     if (!created) return
     this.openCreated(created)
     if (introduces() && waits) introduction.begin(again)
@@ -319,18 +317,8 @@ class Opening {
     return this.openExample(isWanted)
   }
 
-  /** Ends the introduction with a run of the paper's PSVR. The first chapter shows PSVR 2, so its run is replaced. */
   async skipIntroduction(): Promise<void> {
-    const showsVariant = introduction.chapter === 'city'
     introduction.end()
-    if (!showsVariant) return
-    this.still = null
-    try {
-      await this.replace({ example: PSVR_EXAMPLE, play: true })
-    } catch (error) {
-      if (this.shown) notices.showError('PSVR could not be started', asProblem(error))
-      else this.fail(error, { kind: 'none' })
-    }
   }
 
   private openExample(isWanted: () => boolean): Promise<void> {

@@ -9,7 +9,7 @@ import { comparison } from './comparison.svelte'
 import { onTick } from './animationLoop'
 import { pictures } from './hook'
 import { introduction } from './introduction.svelte'
-import type { MessageKind } from '../run/model'
+import { idsAt, type MessageKind } from '../run/model'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -67,12 +67,12 @@ export const showsTree = (): boolean => ui.shows('tree') || ui.shows('unfolding'
  * Returns the message kinds, each marked as drawn or hidden.
  *
  * A lesson's step says whether control messages are drawn in flight. A step that counts transmissions without them also
- * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in the
- * introduction, in an explanation and for a projector, and no messages while the introduction hides them. Subscription
- * messages recede while the ring shows the arcs of a publication.
+ * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in an
+ * explanation, for a projector and beside the introduction's arcs, and no messages while the introduction hides them.
+ * Subscription messages recede while the ring shows the arcs of a publication.
  */
 function shownKinds(shown: Run): MessageKind[] {
-  const calm = !ui.parts && (ui.presenting || ui.why !== null || introduction.chapter !== null)
+  const calm = !ui.parts && (ui.presenting || ui.why !== null || introduction.chapter === 'arcs')
   const structure = !calm && ui.shows('control')
   const drawn = { publication: true, subscription: structure || (!calm && !ui.shows('count')), structure }
   const band = bands.of(shown)
@@ -110,6 +110,13 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void, ticks 
 /** Returns the handlers for hovering, picking and the arrow keys, which are the same in every picture of a run. */
 export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'onHover' | 'onStep'>> => ({
   onPick(hit, _at, via) {
+    if (introduction.chapter) {
+      const [a, b] = hit ? idsAt(shown.world, hit) : []
+      if (a === undefined) return
+      return void introduction.cause(
+        b === undefined ? { do: 'fail-node', node: a } : { do: 'fail-link', link: [a, b] },
+      )
+    }
     if (hit && !session.asksForPlace && picked.pickMessage(hit, shown)) return comparison.select(null, shown)
     picked.releaseMessage()
     comparison.select(hit && ('node' in hit ? { node: hit.node } : { link: hit.link }), shown)
@@ -129,7 +136,11 @@ export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'o
  */
 export function followPage(view: () => Picture | undefined, shown: () => Run, tree = () => true): void {
   $effect(() =>
-    view()?.setDetails({ tree: tree(), positions: ui.shows('positions'), control: ui.shows('control') }),
+    view()?.setDetails({
+      tree: tree(),
+      positions: ui.shows('positions') && !introduction.isPlain,
+      control: ui.shows('control'),
+    }),
   )
   $effect(() => {
     void [theme.name, ui.presenting]

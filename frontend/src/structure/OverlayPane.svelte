@@ -7,6 +7,7 @@
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import { introduction } from '../state/introduction.svelte'
@@ -70,7 +71,7 @@
   )
   $effect(() => view && describePicture(host, 'overlay', label, `${uid}-text`))
 
-  const banded = $derived(name === 'ring' && shown.hasIntervals)
+  const banded = $derived(name === 'ring' && shown.hasIntervals && !introduction.isPlain)
   const band = $derived(bands.of(shown))
   $effect(() => view?.setBanded(banded))
 

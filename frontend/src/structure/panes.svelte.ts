@@ -38,21 +38,20 @@ class Panes {
 
   readonly shown = $derived.by((): Pane => {
     if (!this.structures.length) return 'network'
-    const { chapter, showsRing } = introduction
-    if (chapter && this.cramped) return chapter === 'ring' || chapter === 'arcs' ? 'overlay' : 'network'
-    if (chapter) return showsRing ? 'both' : 'network'
+    const { chapter } = introduction
+    if (chapter === 'tree' || (chapter === 'repair' && this.cramped)) return 'network'
+    if (chapter) return this.cramped && chapter !== 'cut' ? 'overlay' : 'both'
     // A node is placed on the map.
     const pane = ui.pane ?? this.usual()
     return ui.placing && pane === 'overlay' ? 'network' : pane
   })
 
-  /** The user wants both pictures of a run on an upright phone, where they need the height to stand one above the other. */
+  /** The user or the first screen wants both pictures on an upright phone, where they must stand one above the other. */
   readonly stacks = $derived(
-    ui.pane === 'both' &&
+    (introduction.chapter ? introduction.chapter === 'cut' : ui.pane === 'both') &&
       media.phone &&
       !media.flat &&
       !comparison.compares &&
-      !introduction.chapter &&
       this.structures.length > 0,
   )
 

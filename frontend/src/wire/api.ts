@@ -7,7 +7,6 @@ import { waitToRetry } from './retry.svelte'
 import type { Schema } from './schema'
 import { withoutSecrets } from './secrets'
 import type {
-  BuiltinNetwork,
   CatalogueEntry,
   Caution,
   ComparisonFigures,
@@ -254,6 +253,23 @@ export function withEdited(protocols: readonly Protocol[]): Protocol[] {
   return [...protocols.filter(({ name }) => name !== edited[0]?.name), ...edited]
 }
 
+/** Fetches a document with an explicit topology, and returns its coordinates and links. */
+async function stillNetwork(path: string): Promise<StaticNetwork> {
+  const { topology } = await json<{
+    topology: { range_m?: number; nodes: { id: string; x: number; y: number }[]; links: [string, string][] }
+  }>(path)
+  const { nodes, links, range_m } = topology
+  const index = new Map(nodes.map(({ id }, v) => [id, v]))
+  return {
+    x: nodes.map(({ x }) => x),
+    y: nodes.map(({ y }) => y),
+    links: links.flat().map((id) => index.get(id) ?? 0),
+    unit_m: range_m ? 1 : null,
+    parent: null,
+    roots: [],
+  }
+}
+
 export const api = {
   health: (options?: RequestInit) => json<Health>('/api/health', options),
   serverProtocols: () => once<Protocol[]>('/api/protocols'),
@@ -263,23 +279,9 @@ export const api = {
   formats: () => once<NetworkFormat[]>('/api/formats'),
   networks: () => once<CatalogueEntry[]>('/api/networks'),
   /** Returns the coordinates and links of a built-in network. */
-  network: async (name: string): Promise<StaticNetwork> => {
-    const { topology } = await json<BuiltinNetwork>(`/api/networks/${part(name)}`)
-    const { nodes, links, range_m } = topology as unknown as {
-      range_m?: number
-      nodes: { id: string; x: number; y: number }[]
-      links: [string, string][]
-    }
-    const index = new Map(nodes.map(({ id }, v) => [id, v]))
-    return {
-      x: nodes.map(({ x }) => x),
-      y: nodes.map(({ y }) => y),
-      links: links.flat().map((id) => index.get(id) ?? 0),
-      unit_m: range_m ? 1 : null,
-      parent: null,
-      roots: [],
-    }
-  },
+  network: (name: string) => stillNetwork(`/api/networks/${part(name)}`),
+  /** Returns the coordinates and links of an example that lists its nodes. */
+  exampleNetwork: (name: string) => stillNetwork(`/api/examples/${part(name)}`),
   schema: (name: string) => once<Schema>(`/api/schemas/${part(name)}`),
   /** Warnings about parameters; ApiError when they cannot work together. */
   cautions: (protocol: string, params: Record<string, unknown>) =>

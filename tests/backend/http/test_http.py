@@ -54,7 +54,7 @@ def test_the_health_route_reports_ok_and_the_version(server: Serving) -> None:
 @pytest.mark.slow
 def test_every_example_is_a_valid_scenario_or_sweep(server: Serving) -> None:
     examples = server.http.get("/api/examples").json()
-    assert examples[0]["name"] == "first-visit"
+    assert examples[0]["name"] == "psvr-ring"
     assert len(examples) >= 4
     for example in examples:
         assert example["title"]

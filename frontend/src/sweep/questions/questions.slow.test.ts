@@ -138,21 +138,23 @@ describe('the ready questions', () => {
 
   it('include a question about failures that the server accepts for edited runs and the first visit', () => {
     const offered = starts
-      .filter(({ group, title }) => group === 'run' || title === 'first-visit')
+      .filter(({ group, title }) => group === 'run' || ['psvr-ring', 'first-visit'].includes(title))
       .filter((one) => !whyNoFailures(situationAt(one)))
     const documents = offered.map((one) => failureQuestion(situationAt(one)).document)
     const problems = engine<(string | null)[]>('check', documents)
     expect(
       offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
     ).toEqual([])
-    expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
+    expect(offered.map(({ title }) => title)).toEqual(
+      expect.arrayContaining(['psvr-ring', 'first-visit', 'clients']),
+    )
   })
 
   it.each([choiceQuestion, accountsQuestion])(
     'include %o for edited runs and the first visit, and the server accepts it',
     (build) => {
       const offered = starts
-        .filter(({ group, title }) => group === 'run' || title === 'first-visit')
+        .filter(({ group, title }) => group === 'run' || ['psvr-ring', 'first-visit'].includes(title))
         .flatMap((one) => {
           const question = build(situationAt(one))
           return question ? { title: one.title, document: question.document } : []
@@ -164,16 +166,19 @@ describe('the ready questions', () => {
       expect(
         offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
       ).toEqual([])
-      expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
+      expect(offered.map(({ title }) => title)).toEqual(
+        expect.arrayContaining(['psvr-ring', 'first-visit', 'clients']),
+      )
     },
   )
 
-  it('ask about loss, healing and size on the first visit', () =>
-    expect(names('first-visit')).toEqual([
+  it.each(['psvr-ring', 'first-visit'])('ask about loss, healing and size in %s', (title) =>
+    expect(names(title)).toEqual([
       'How does loss affect delivery?',
       'Which protocol heals fastest after a node fails?',
       'How does cost grow with size?',
-    ]))
+    ]),
+  )
 
   it('omit questions that do not apply to the protocol or to mobile nodes', () => {
     expect(names('token-ring').join()).not.toContain('delivery')
