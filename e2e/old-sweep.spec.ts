@@ -39,6 +39,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await expect(flaws, 'each warning has its own paragraph').not.toContainText('of the healing times')
   await page.getByText('Some metrics have an old definition').click()
   await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+  await expect(page.getByRole('heading', { name: /provisional: 3 seeds$/ }), 'without a goal').toBeVisible()
 
   await test.step('the warning about 127.0.0.1 waits until somebody copies the link', async () => {
     await page.getByRole('button', { name: 'Export' }).click()

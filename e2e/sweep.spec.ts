@@ -20,6 +20,7 @@ import { SERVER_MS, Server } from './server.ts'
 import { measureBy, startRun } from './setup.ts'
 import { play } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
+import { expectFewWords } from './words.ts'
 
 /** Spark takes its time to start: once for all of these tests, on a server that no other test waits for. */
 const test = base.extend({
@@ -62,8 +63,12 @@ test.describe('a sweep', () => {
     await openSession(page, SCENARIO)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
+    await expect(page.getByRole('button', { name: /runs: How does loss/ })).toBeVisible()
+    await expectFewWords(page, 'the start page')
     await page.getByRole('button', { name: 'Your own question' }).click()
     await expect(page).toHaveURL(/\/sweep$/)
+    await expect(page.getByRole('button', { name: /^Mean degree/ })).toBeVisible()
+    await expectFewWords(page, 'the form')
     await page.getByRole('searchbox', { name: 'Search parameters' }).fill('degree')
     await page.getByRole('button', { name: /^Mean degree/ }).click()
     const values = page.getByRole('textbox', { name: 'Values of Mean degree' })
@@ -94,6 +99,8 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-done')).toHaveText('12 of 12 runs')
     const chart = page.getByTestId('sweep-chart')
     await expect(chart).toHaveAttribute('data-dots', '12')
+    await expect(page.getByTestId('run-detail')).toBeVisible()
+    await expectFewWords(page, 'a chart')
     await page.getByRole('button', { name: 'Table', exact: true }).click()
     await expect(page.getByRole('row', { name: /delivery ratio/ })).toBeVisible()
     await page.getByRole('button', { name: 'Lines' }).click()
@@ -208,7 +215,9 @@ test.describe('a sweep', () => {
       await expect(finding).toHaveText(/^Fewest bytes sent: Flooding wins with/, { timeout: 200_000 })
       await expect(sentence).toContainText(/for\s*fewest bytes sent\s*with\s*95\s% delivered/)
       await expect(cells).toHaveCount(4)
-      await expect(page.getByText('The verdict is provisional: 3 seeds')).toBeVisible()
+      await expect(page.getByRole('heading', { name: /provisional: 3 seeds$/ })).toBeVisible()
+      await expect(page.getByText('The costs include 15 s before the traffic')).toBeVisible()
+      await expectFewWords(page, 'the winner map')
       await expect(explanation.getByTestId('cell-bars')).toHaveAccessibleName(
         /Flooding.* delivered 100 %, met/,
       )
@@ -247,6 +256,7 @@ test.describe('a sweep', () => {
       await expect(finding).toContainText(
         /Flooding’s bytes went to .*, and\s100\s% of its misses stopped at a loss/,
       )
+      await expectFewWords(page, 'the stacks')
       await button('Export').click()
       const [download] = await Promise.all([page.waitForEvent('download'), button('This chart, SVG').click()])
       expect(readFileSync(await download.path(), 'utf8')).toMatch(/went to.*by layer.*by cause/s)
@@ -332,6 +342,8 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
 
     await test.step('the map answers, names nodes as text, and can be exported', async () => {
+      await expect(map).toBeVisible()
+      await expectFewWords(page, 'the map of failures')
       await expect(page.getByTestId('finding')).toHaveText(
         /hurts? most: PSVR loses\s.* of the deliveries in the next\s20\ss/,
       )

@@ -96,6 +96,7 @@ class Decision(BaseModel):
     provisional: str | None = Field(
         description="a sentence if the sweep has fewer seeds than a goal needs; it is also the first of `notes`"
     )
+    warnings: list[str] = Field(description="those of `notes` that say why the set-up may mislead")
     is_final: bool = Field(description="all runs have finished; a cell that lacks runs is open")
     axes: list[DecisionAxis]
     choices: list[DecisionChoice]

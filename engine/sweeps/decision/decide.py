@@ -39,16 +39,18 @@ def decide(sweep: Sweep, goal: SweepGoal, read: Read) -> Decision:
         answer = headline(cells, layout) if len(cells) > 1 else reasons[0]
     bounds = "; ".join(wording.bound_text(bound, layout.names) for bound in goal.bounds)
     provisional = wording.provisional(sweep.repetitions)
+    warnings = idle_start(sweep, goal, evidence.engine)
     return Decision(
         goal=goal,
         headline=f"{wording.aim(goal, layout.names)}: {answer}",
         notes=[
             *([provisional] if provisional else []),
             *([f"A winner must have: {bounds}."] if bounds else []),
-            *idle_start(sweep, goal, evidence.engine),
+            *warnings,
             *coverage(sweep, evidence.engine),
         ],
         provisional=provisional,
+        warnings=warnings,
         is_final=runs == sweep.runs,
         axes=[
             DecisionAxis(path=x.path, title=x.title, unit=x.unit, names=list(map(x.name, range(x.size))))

@@ -55,7 +55,7 @@
   </div>
 {:else if decision && cell}
   <p class="mute legend">
-    {withoutBreaks([legend, ...decision.notes].join(' '))}
+    {withoutBreaks([legend, ...decision.warnings].join(' '))}
     {#if hasMap}
       <button class="link" data-toggles onclick={() => (isText = !isText)}>
         Show as {isText ? 'a map' : 'text'}

@@ -86,7 +86,6 @@
     [
       result.addressNote,
       bounded,
-      goal && (view?.goal ?? result.document?.goal) && decisions.shown?.provisional,
       caveats,
       decisions.problem && `There is no verdict: ${decisions.problem.message}.`,
       relative && (unpairable ? details : formula(relative)),
@@ -103,6 +102,7 @@
   const exported = $derived(
     [under, thinned, bounded, goal && decisions.shown?.provisional, caveats].filter(Boolean).join(' '),
   )
+  const provisional = $derived(goal && decisions.shown?.is_final ? decisions.shown.provisional : null)
   const headline = $derived.by(() => {
     if (goal && decisions.shown) {
       const [names, colors] = [[...paint.colors.keys()], [...paint.colors.values()]]
@@ -118,8 +118,13 @@
 {#if isEmpty}
   <h1 class="page-title">{whyEmpty(job)[0]}</h1>
 {:else}
-  <h1 class="page-title" data-testid="finding">
-    {#each headline as { text, color }, i (i)}<span style:color>{withoutBreaks(text)}</span>{/each}
+  <h1 class="page-title">
+    <span data-testid="finding">
+      {#each headline as { text, color }, i (i)}<span style:color>{withoutBreaks(text)}</span>{/each}
+    </span>
+    {#if provisional}
+      <small title={provisional}>provisional: {plural(result.document?.repetitions ?? 0, 'seed')}</small>
+    {/if}
   </h1>
 {/if}
 <SweepStatus
@@ -213,6 +218,16 @@
   h1 {
     margin-top: 18px;
     text-wrap: balance;
+  }
+  small {
+    padding: 1px 8px;
+    border-radius: var(--r2);
+    background: var(--wrong-soft);
+    color: var(--wrong-ink);
+    font-size: var(--t1);
+    letter-spacing: 0;
+    vertical-align: middle;
+    white-space: nowrap;
   }
   .figure {
     flex: 1 1 0;
