@@ -242,7 +242,9 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
     sentences = " ".join(f"{text.removesuffix('.')}." for text in texts) or None
     titled = " ".join(x["text"] for x in of_report) or None
     assert results.run(tmp_path, "id", 0).warnings == titled
-    stored, of_sweep = issued(ringcast.read_sweep, out.path)
+    stored, on_reading = issued(ringcast.read_sweep, out.path)
+    assert on_reading == []
+    of_sweep = stored.warnings
     by_kind = json.loads(stored.rows["warnings_by_kind"].fillna("{}")[0])
     assert [(name.partition(".")[0], text) for name, text in by_kind.items()] == [(kind, sentences)] * bool(
         kind
