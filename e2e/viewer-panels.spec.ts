@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { test } from './fixtures.ts'
 import { LESSONS } from './lessons.ts'
-import { expect, live, watcherOf } from './page.ts'
+import { expect, live, openSession, watcherOf } from './page.ts'
 import { textsOf } from './pictures.ts'
 import { lettersOf } from './saved.ts'
 import { goToStep } from './setup.ts'
@@ -31,7 +31,7 @@ const DESCRIBED: Record<number, RegExp[]> = {
   2: [/batp7/, /r’sentryatp0/, /p5/],
 }
 
-test.use({ reducedMotion: 'reduce' })
+test.use({ reducedMotion: 'reduce', hasTouch: true })
 
 for (const name of LESSONS)
   test(
@@ -51,7 +51,7 @@ for (const name of LESSONS)
           timeout: 30_000,
         })
       const panels: boolean[] = []
-      /** The palette stays in view, so the student closes it. Any other panel must have closed by itself. */
+      /** The palette stays open at a new step, so the student closes it. Any other panel must have closed by itself. */
       async function expectUsable(): Promise<void> {
         if (panels.at(-1) === false && (await modal(student).isVisible()))
           await student.keyboard.press('Escape')
@@ -66,7 +66,7 @@ for (const name of LESSONS)
           await lesson.getByRole('button', { name: 'Ask the audience' }).click()
           const poll = student.getByRole('region', { name: 'Question for the audience' })
           await expect(poll).toBeVisible()
-          await expectUsable()
+          await expect(modal(student)).toHaveCount(0)
           await poll.getByRole('radio').first().check()
           await expect(lesson).toContainText('1 of 1 have answered')
         }
@@ -104,3 +104,60 @@ for (const name of LESSONS)
       })
     },
   )
+
+test('a new poll comes before everything that a phone’s menu and header open @slow', async ({ page }) => {
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'line', n: 3 },
+    protocol: { name: 'psvr' },
+    duration_s: 60,
+  })
+  const student = await watcherOf(page)
+  await student.setViewportSize({ width: 390, height: 700 })
+  const poll = student.getByRole('region', { name: 'Question for the audience' })
+  const header = student.getByRole('banner')
+  const menu = student.getByRole('dialog', { name: 'Menu' })
+
+  /** Asks a question after the student has opened something, and lets the student answer it by touch and by keys. */
+  const expectPollAfter = (name: string, open: () => Promise<unknown>): Promise<void> =>
+    test.step(name, async () => {
+      await open()
+      await page.keyboard.press('a')
+      const form = page.getByRole('dialog', { name: 'Ask the audience' })
+      await form.getByRole('button', { name: 'A choice' }).click()
+      await form.getByRole('button', { name: 'Ask', exact: true }).click()
+      await expect(poll.getByRole('heading')).toBeInViewport({ ratio: 1 })
+      await expect(student.getByRole('dialog')).toHaveCount(0)
+      await expect(student.locator('.pictures [data-picture]').first()).toBeInViewport()
+      await poll.getByRole('radio', { name: 'Yes' }).tap()
+      await expect(poll).toContainText('Your answer: Yes')
+      await student.keyboard.press('Tab') // In Present, the arrow keys belong to a clicker until then.
+      await poll.getByRole('radio', { name: 'Yes' }).press('ArrowDown')
+      await expect(poll).toContainText('Your answer: No')
+      await page.getByRole('button', { name: 'Close the question' }).click()
+      await expect(poll).toBeHidden()
+      await student.keyboard.press('Escape') // leaves Present
+    })
+  async function choose(name: string): Promise<void> {
+    await header.getByRole('button', { name: 'Menu' }).tap()
+    await menu.getByText(name, { exact: true }).tap()
+  }
+
+  let entries: string[] = []
+  await expectPollAfter('the menu', async () => {
+    await header.getByRole('button', { name: 'Menu' }).tap()
+    await expect(menu).toContainText('Set up a run')
+    entries = await menu.locator('button').allInnerTexts()
+  })
+  for (const entry of entries) await expectPollAfter(entry, () => choose(entry.trim()))
+  for (const button of await header.locator('[aria-haspopup=dialog]:visible').all())
+    await expectPollAfter((await button.getAttribute('aria-label')) ?? 'a button of the header', async () => {
+      await button.tap()
+      await expect(student.getByRole('dialog')).toBeVisible()
+    })
+  await expectPollAfter('the editor for networks, which is modal', async () => {
+    await choose('Set up a run')
+    await student.getByText('New network', { exact: true }).tap()
+    await expect(modal(student)).toBeVisible()
+  })
+})

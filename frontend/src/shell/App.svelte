@@ -32,6 +32,7 @@
   import Lazy from '../ui/Lazy.svelte'
   import Column from './Column.svelte'
   import TopBar from './TopBar.svelte'
+  import { uncoverPoll } from './uncoverPoll'
 
   /** A build without a server leaves the sweep view out, because sweeps need a server. */
   const loadSweep =
@@ -120,10 +121,19 @@
     if (asked && untrack(() => ui.lesson === 'all')) ui.lesson = null
   })
 
+  /** The id of the poll that this viewer can answer. */
+  const toAnswer = $derived(!session.owner && !session.poll?.result && session.poll?.id)
+  $effect(() => {
+    if (!toAnswer) return
+    untrack(uncoverPoll)
+    untrack(focusView)
+  })
+
   const focusView = keepFocus(() => {
     if (sweepPage.sweep) return 'main.sweep'
     if (ui.why !== null) return '#why'
     if (ui.lesson === 'all') return 'main.learn'
+    if (toAnswer) return '[data-poll]'
     if (ui.lesson !== null) return 'aside.lessons'
     return introduction.chapter && '#next-step'
   })

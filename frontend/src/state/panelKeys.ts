@@ -6,11 +6,15 @@
  */
 import { ui } from './openPanels.svelte'
 
-/** Returns whether a panel is open and keeps this key. Its own shortcuts, and the key that closes it, still work. */
-export function panelKeeps({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
-  const panels = [...document.querySelectorAll('dialog[open], [role=dialog]')].filter(
+/** Returns the elements of the panels that are open. */
+export const shownPanels = (): Element[] =>
+  [...document.querySelectorAll('dialog[open], [role=dialog]')].filter(
     (panel) => panel.getClientRects().length,
   )
+
+/** Returns whether a panel is open and keeps this key. Its own shortcuts, and the key that closes it, still work. */
+export function panelKeeps({ key, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  const panels = shownPanels()
   if (!panels.length) return false
   const offered = panels
     .flatMap((panel) => [...panel.querySelectorAll('[aria-keyshortcuts]')])

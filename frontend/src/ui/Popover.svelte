@@ -1,4 +1,4 @@
-<!-- Shows a button and the panel that it opens. Escape, a click elsewhere or Tab out of it closes the panel. -->
+<!-- Shows a button and the panel that it opens. Escape, a click elsewhere, Tab out of it or the event `close` closes the panel. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { tick } from 'svelte'
@@ -116,6 +116,7 @@
       role="dialog"
       aria-label={label}
       tabindex="-1"
+      onclose={() => close(false)}
     >
       {@render children()}
     </div>
