@@ -222,6 +222,10 @@
   .stage:has(:global(.split:not(.upright))) {
     --map-width: 50%;
   }
+  /* A ring that has taken the heading's row leaves the card this width. */
+  .stage:has(:global([data-pane='overlay'] > .folded)) {
+    --map-width: 560px;
+  }
   .stage.one-heading {
     --card-width: min(100% - var(--switch, 0px), 58em);
   }

@@ -98,9 +98,8 @@
   const isOneRing = $derived(name === 'ring' && (shown.summary?.parts.length ?? 0) < 2)
   const folds = $derived(
     isOneRing &&
-      panes.shown === 'both' &&
       !(ui.parts || ui.presenting || introduction.chapter || comparison.compares) &&
-      ringTakesHeading(...paneSize, panes.stacks),
+      ringTakesHeading(...paneSize, panes.stacks ? 'below' : panes.shown === 'both' ? 'beside' : 'alone'),
   )
   $effect(() => view?.setCovered(folds && !panes.stacks ? HEADING : 0))
   $effect(() => {

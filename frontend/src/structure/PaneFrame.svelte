@@ -121,7 +121,7 @@
   :global(.split:not([data-swap])) > .round > .area {
     top: var(--ring-top, var(--title));
   }
-  :global(.split:not([data-swap])) > .folded > .area {
+  :global(.pictures:not([data-swap])) > .folded > .area {
     top: 0;
   }
   :is(.round, .folded) > .caption,
@@ -136,7 +136,6 @@
   }
   .corner {
     width: var(--corner);
-    margin-top: -10px;
     padding: 0 8px 0 var(--inset);
     color: var(--ink-3);
     font-size: 13px;
