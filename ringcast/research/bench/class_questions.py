@@ -32,20 +32,20 @@ async def create_session(presenter: Browser) -> dict[str, Any]:
 
 @dataclass
 class Questions:
-    """The paths of the questions about one session: the presenter's, and one for each subscriber that had a miss."""
+    """The paths of the questions about one session: the presenter's, and one for each miss that viewers ask about."""
 
     token: str
     own: str
     causes: list[str]
 
     @classmethod
-    async def about(cls, presenter: Browser, session: dict[str, Any]) -> Questions:
-        """Return the questions about the missed publication of a session from `create_session`. Raises OSError."""
+    async def about(cls, presenter: Browser, session: dict[str, Any], misses: int) -> Questions:
+        """Return the questions about the first `misses` misses of a session from `create_session`. Raises OSError."""
         path = f"api/sessions/{session['id']}"
         why = await presenter.ask(f"{path}/publications/{MISSED}/why")
         missed = [row for row in why["rows"] if row["t"] is None]
         assert missed, "every subscriber has received the publication"
-        causes = [f"{path}/publications/{MISSED}/why?subscriber={row['node']}" for row in missed]
+        causes = [f"{path}/publications/{MISSED}/why?subscriber={row['node']}" for row in missed[:misses]]
         return cls(session["token"], f"{path}/layers/tree/messages?t={why['t']}", causes)
 
     @asynccontextmanager

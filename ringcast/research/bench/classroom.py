@@ -2,9 +2,9 @@
 
 The server simulates the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice
 a second while the audience watches all four tracks and requests previews, which watchers do not get while so large a run
-plays. Some viewers also ask *Why?* at once. Then visitors open a link to the main run within ten seconds, and each gets a
-separate run. All clients have the same IP address. If they run on the server's machine, the results include their own work,
-and no network delay.
+plays. Some viewers also ask *Why?* about the same miss at once. Then visitors open a link to the main run within ten
+seconds, and each gets a separate run. All clients have the same IP address. If they run on the server's machine, the
+results include their own work, and no network delay.
 """
 
 import argparse
@@ -67,6 +67,13 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         help="how many of the viewers ask Why? at once (default: %(default)s)",
     )
     parser.add_argument(
+        "--misses",
+        type=int,
+        choices=range(1, 10),
+        default=1,
+        help="how many different misses they ask about, each of which needs a search (default: %(default)s)",
+    )
+    parser.add_argument(
         "--visitors",
         type=index,
         default=100,
@@ -117,7 +124,7 @@ async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
         session = await create_session(presenter)
         async with presenter.socket(session["id"], session["token"]) as socket:
             node_ids = (await _until(socket, "welcome"))["world"]["ids"]
-            questions = await Questions.about(presenter, session)
+            questions = await Questions.about(presenter, session, options.misses)
             tracks = [session["id"], *await _compare(socket, COMPARED[: options.tracks - 1])]
             viewers = [new_browser() for _ in range(options.watchers)]
             askers = viewers[: options.asking]
