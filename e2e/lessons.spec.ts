@@ -53,7 +53,7 @@ test.describe('lessons', () => {
           })
           if (prediction) {
             // The first one is wrong.
-            const guess = (prediction.right + (guesses++ ? 0 : 1)) % prediction.options.length
+            const guess = (prediction.right! + (guesses++ ? 0 : 1)) % prediction.options.length
             await panel.getByRole('radio').nth(guess).check()
           }
           if (end > start) await run(panel)
@@ -133,6 +133,39 @@ test.describe('lessons', () => {
         /To match or beat: .*The shared result does not count/s,
         { timeout: 30_000 },
       )
+    })
+  })
+
+  test('a prediction survives a reload, and a solved attempt an undo @slow @static', async ({ page }) => {
+    await page.goto('/#lesson.from-tree-to-ring')
+    const panel = page.getByRole('complementary', { name: 'Lessons' })
+    await panel.getByRole('radio').first().check({ timeout: 120_000 })
+    await run(panel)
+    const grade = panel.getByTestId('prediction').getByRole('status')
+    const text = await grade.innerText()
+    await page.reload()
+    await expect(grade).toHaveText(text, { timeout: 120_000 })
+    await expect(panel.getByRole('radio').first()).toBeChecked()
+
+    const challenge = panel.getByTestId('challenge')
+    await test.step('the commands of the solution tie with it, although they come earlier', async () => {
+      await goToStep(panel, 4)
+      await expect(challenge.getByRole('button', { name: 'Run it' })).toBeEnabled()
+      await switchOff(page, 'r')
+      await challenge.getByRole('button', { name: 'Run it' }).click()
+      await speed(page, 20)
+      await expect(challenge).toContainText("a tie with the lesson's solution")
+    })
+
+    await test.step('one undo takes back a command in the past', async () => {
+      await until(page, () => !window.ringcast.playing)
+      const bar = (await slider(page).boundingBox())!
+      await page.mouse.click((await page.evaluate(() => window.ringcast.timeX(4)))!, bar.y + bar.height / 2)
+      await until(page, () => window.ringcast.t < 6 && !window.ringcast.replaying)
+      await switchOff(page, 'e')
+      await expect(challenge).toHaveAttribute('data-state', 'other run')
+      await page.keyboard.press('u')
+      await expect(challenge).toHaveAttribute('data-state', 'solved')
     })
   })
 

@@ -34,6 +34,14 @@
   const toBeat = $derived(lesson.toBeat ?? challenge.best)
   const isSolved = $derived(result?.state === 'solved')
   const isOver = $derived(hasEnded(result))
+  /** The score of the same commands varies with their timing, so repeating a solution does not beat it. */
+  const repeats = $derived(result?.is_solution === true && (lesson.toBeat?.is_solution ?? true))
+  const beats = $derived(
+    typeof result?.value === 'number' &&
+      toBeat.value !== null &&
+      isBetter(result.value, toBeat.value, challenge.less_is_better),
+  )
+  const rival = $derived(lesson.toBeat ? 'the shared run' : "the lesson's solution")
   /** The link to the result. It is dropped when the run gets other commands. */
   let link = $derived.by((): string => {
     void run.events
@@ -56,8 +64,8 @@
     })
   })
   $effect(() => {
-    if (result?.state !== 'solved' || untrack(() => shown)) return
-    keep(lesson.lesson, result, challenge.less_is_better)
+    if (result?.state !== 'solved' || result.value === null || untrack(() => shown)) return
+    keep(lesson.lesson, { value: result.value, text: result.text }, challenge.less_is_better)
     own = ownBest(lesson.lesson)
   })
 
@@ -83,8 +91,10 @@
     {#if result && isSolved}
       <p class="solved heading">
         {#if shown}That is one solution: {result.text}.
-        {:else if isBetter(result.value, toBeat.value, challenge.less_is_better)}Solved with {result.text}:
-          better than {lesson.toBeat ? 'the shared run' : "the lesson's solution"}!
+        {:else if repeats && result.value !== toBeat.value}Solved with {result.text}:
+          {beats ? 'a tie with' : 'the same commands as'}
+          {rival}. Only the timing differs.
+        {:else if beats}Solved with {result.text}: better than {rival}!
         {:else}Solved with {result.text}.{/if}
       </p>
     {:else if result && isOver}

@@ -17,6 +17,7 @@
   import Lesson from './Lesson.svelte'
   import { OpenLesson, current } from './lesson.svelte.js'
   import { LOADING, showOnly } from './parts.svelte.js'
+  import { readProgress, saveProgress } from './progress'
   import type { PollSnippet } from './Step.svelte'
 
   /** `children` show a poll where there is no step to hold it. */
@@ -50,6 +51,13 @@
     saveLeftLesson({ name, step: lesson.at + 1, isLast: lesson.at === steps.length - 1 })
   })
 
+  $effect(() => {
+    if (!lesson) return
+    const { choices, phase, at } = lesson
+    // While a page closes, its connection ends, and the phase no longer says whether the step has run.
+    if (lesson.ready) saveProgress(lesson.lesson, { choices, finished: phase === 'after' ? at : null })
+  })
+
   showOnly(
     () => lesson?.step ?? (exercise ? undefined : LOADING),
     () => lesson?.isChallenge ?? false,
@@ -74,12 +82,14 @@
       if (found) return isLeft() ? undefined : await begin(found, asked)
       const next = titles[titles.findIndex((one) => one.name === name) + 1]
       const opened = known ?? new OpenLesson(await api.lesson(name), next)
+      const stored = returns && !known ? readProgress(opened.lesson) : null
+      if (stored) opened.choices = stored.choices
       if (result) await opened.challengeWith(result)
       const to = result ? opened.lesson.steps.length - 1 : step - 1
       if (returns && !isLeft()) await opened.rejoin(to)
       if (isLeft()) return
       current.visited.set(name, opened)
-      const going = (returns && opened.returnTo(to)) || opened.go(to)
+      const going = (returns && opened.returnTo(to)) || opened.go(to, stored?.finished === to)
       const placed = current.asked
       await going
       if (current.asked === placed) current.lesson = opened

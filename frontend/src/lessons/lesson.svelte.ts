@@ -166,8 +166,8 @@ export class OpenLesson {
     else await this.restart()
   }
 
-  /** Shows a step, at the moment when it begins. */
-  async go(to: number): Promise<void> {
+  /** Shows a step, at the moment when it begins. With `atEnd`, a run that has to be opened shows the step's result. */
+  async go(to: number, atEnd = false): Promise<void> {
     this.at = Math.max(0, Math.min(this.lesson.steps.length - 1, to))
     // What was chosen, selected or asked belongs to the step before.
     ui.pane = null
@@ -185,16 +185,16 @@ export class OpenLesson {
       if (run.state?.playing) session.pause()
       if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) session.seek(start)
       this.arrive()
-    } else await this.restart()
+    } else await this.restart(false, atEnd ? this.step.end : start)
   }
 
-  /** Opens a new run at the start of the step. With `solution`, it runs the solution of the challenge. */
-  async restart(solution = false): Promise<void> {
+  /** Opens a new run at the time `from_s`. With `solution`, it runs the solution of the challenge. */
+  async restart(solution = false, from_s = this.step.start): Promise<void> {
     const document = solution ? this.lesson.challenge?.solution : this.lesson.scenarios[this.step.run]
     const scenario = document as unknown as Scenario
     this.restarts++
     try {
-      if (!(await opening.replace({ scenario, from_s: this.step.start, play: solution }))) return
+      if (!(await opening.replace({ scenario, from_s, play: solution }))) return
       this.scenario = this.step.run
       this.session = run.session
       this.arrive()

@@ -14,6 +14,7 @@ beforeEach(() => {
     key: (i: number) => [...stored.keys()][i] ?? null,
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: (key: string, text: string) => stored.set(key, text),
+    removeItem: (key: string) => stored.delete(key),
   })
 })
 afterEach(() => void vi.unstubAllGlobals())
@@ -33,6 +34,16 @@ it('a stored result counts only under the rules that judged it', () => {
   keep(lesson, { value: 50, text: '50 sends' }, true)
   expect(solved(lesson)).toBe('50 sends')
   expect(solved({ ...lesson, rules: 'b2' })).toBe('')
+})
+
+it('a result of 3.0.0 counts until a step is edited from which the goal takes its number', () => {
+  store('relay.a1', '3 sends')
+  const [unchanged, edited] = [
+    { name: 'relay', rules: 'a1_b2' },
+    { name: 'relay', rules: 'a1_c3' },
+  ]
+  expect([solvedEarlier(unchanged), solved(unchanged)]).toEqual(['', '3 sends'])
+  expect([solved(edited), solvedEarlier(edited)]).toEqual(['', 'You solved an earlier version with 3 sends.'])
 })
 
 it('the results under all other rules are listed, with or without a hash in their key', () => {
