@@ -7,7 +7,6 @@
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
-  import { introduction } from '../state/introduction.svelte'
   import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import { introduction } from '../state/introduction.svelte'
