@@ -39,6 +39,7 @@ LEFT_OUT = (
     "starlette/schemas", "starlette/templating",
     "chardet/cli", "chardet/evaluation", "chardet/models/training_metadata", "dateutil/rrule",
     "dateutil/tz/win", "dateutil/zoneinfo/", "tzdata",
+    "markdown_it/_punycode", "markdown_it/cli/", "markdown_it/port", "markdown_it/tree", "mdurl",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 FOR_PLUGINS = ("ringcast/__init__", "ringcast/_packages", "ringcast/_roles", "ringcast/declare")
@@ -48,9 +49,17 @@ REPLACED = {
     "pydantic/v1/__init__.py": "class BaseModel: pass",
     "numpy/_core/_add_newdocs.py": "",
     "numpy/_core/_add_newdocs_scalars.py": "",
+    "markdown_it/common/normalize_url.py": "",
+    "markdown_it/renderer.py": "RendererHTML = RendererProtocol = id",
+    "markdown_it/rules_block/table.py": "table = None",
+    "markdown_it/rules_core/linkify.py": "linkify = None",
+    "markdown_it/rules_core/replacements.py": "replace = None",
+    "markdown_it/rules_core/smartquotes.py": "smartquotes = None",
+    "markdown_it/rules_inline/linkify.py": "linkify = None",
+    "markdown_it/rules_inline/strikethrough.py": "tokenize = postProcess = None",
 }
 """A third of numpy solves equations, which no engine does. FastAPI imports pydantic 1 only to refuse its models.
-The other two are documentation."""
+Two files are documentation. Lessons need neither HTML as output, nor the rules of markdown-it-py beyond CommonMark."""
 READ = (
     "anyio/__init__", "anyio/abc/__init__", "engine/core/", "engine/interpreted/", "engine/layers/", "engine/protocols/",
     "ringcast/",

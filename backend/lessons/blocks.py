@@ -54,7 +54,8 @@ class Markdown:
         self._limit(MOST_LINES_IN_ALL + 1, text.count("\n"), MOST_LINES_IN_ALL, "lines")
         # Instructions such as `Do: corrupt node=* layer=*` are read as written, so `inline` is called only for texts.
         self._parser = MarkdownIt("commonmark").disable(["inline", *without])
-        self._parser.normalizeLink = self._parser.normalizeLinkText = str  # type: ignore[method-assign, assignment]
+        # An address is only shown as text, so it stays as it is written.
+        vars(self._parser).update(normalizeLink=str, normalizeLinkText=str, validateLink=bool)
         everywhere = ["paragraph", "reference", "blockquote", "list"]
         self._parser.block.ruler.before("code", "limits", self._check_line, {"alt": everywhere})
         self._parser.inline.ruler.before("autolink", "comment", _comment)
