@@ -74,7 +74,8 @@ test('a lecturer gives a lesson with a clicker, and the phones follow and vote @
   const { steps } = (await (await page.request.get('/api/lessons/why-a-ring')).json()) as Lesson
   const title = (of: Page, step: number): Locator =>
     of.getByRole('heading', { name: steps[step]!.title, exact: true })
-  const { options, right } = steps[0]!.prediction!
+  const { options } = steps[0]!.prediction!
+  const right = steps[0]!.prediction!.right!
   const wrong = (right + 1) % options.length
   await page.setViewportSize({ width: 1024, height: 768 })
   await openSession(page, MESH)
