@@ -10,7 +10,7 @@ test.describe('a newcomer', () => {
   test('who opens a run of a sweep gets that run, and no introduction @long', async ({ page }) => {
     const examples: string[] = []
     page.on('request', (request) => {
-      if (request.postData()?.includes('first-visit')) examples.push(request.url())
+      if (request.postData()?.includes('psvr-ring')) examples.push(request.url())
     })
     await page.goto('/sweep')
     await expect(page.getByRole('button', { name: 'Ask about the first example' })).toBeVisible()

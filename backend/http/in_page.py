@@ -17,7 +17,7 @@ FOLDER = Path("/data")
 """The data folder. It is in the browser's memory, so its contents are lost when the tab is closed."""
 
 PREPARED = Path(__file__).parent / "prepared.bin"
-"""The first example at the moment where it begins; made by tools/pack_page.py."""
+"""The introduction's examples at the moments where they begin; made by tools/pack_page.py."""
 
 REPORT_S = 0.5
 """The shortest time between two reports of progress."""

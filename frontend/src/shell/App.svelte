@@ -175,7 +175,7 @@
     else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
-    else if (introduction.chapter && !sweepPage.sweep) void opening.skipIntroduction()
+    else if (introduction.chapter && !sweepPage.sweep) introduction.end()
     else if (picked.message) picked.releaseMessage()
     else if (optimum.bands) optimum.hide()
     else if (ui.drawer === 'selection') ui.drawer = null

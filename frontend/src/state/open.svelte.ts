@@ -317,10 +317,6 @@ class Opening {
     return this.openExample(isWanted)
   }
 
-  async skipIntroduction(): Promise<void> {
-    introduction.end()
-  }
-
   private openExample(isWanted: () => boolean): Promise<void> {
     return this.firstVisit(isWanted).catch((error: unknown) => this.fail(error, { kind: 'none' }))
   }

@@ -17,14 +17,14 @@ CUT: tuple[dict[str, Any], ...] = (
     {"t": 30.0, "do": "restore-node", "node": "176"},
     {"t": 30.0, "do": "restore-link", "link": ["170", "0"]},
 )
-"""With these events, nine subscribers of the first example miss a publication. Finding each cause takes many seconds."""
+"""With these events, nine subscribers of the Leipzig example miss a publication. Finding each cause takes many seconds."""
 MISSED, FROM_S = 2, 35.0
 """The number of that publication, and the virtual time at which the class begins."""
 AGAIN_S = 1.0
 
 
 async def create_session(presenter: Browser) -> dict[str, Any]:
-    """Create a session of the first example with the events of `CUT`, and return its id and token. Raises OSError."""
+    """Create a session of the Leipzig example with the events of `CUT`, and return its id and token. Raises OSError."""
     scenario = await presenter.ask("api/examples/first-visit")
     scenario["events"] = sorted([*scenario["events"], *CUT], key=lambda event: event["t"])
     return dict(await presenter.ask("api/sessions", {"scenario": scenario, "from_s": FROM_S}))

@@ -1,6 +1,6 @@
 """Implements `ringcast bench classroom`: measure the server with many viewers of one run, and many visitors of one link.
 
-The server simulates the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice
+The server simulates the Leipzig example, a network of 210 routers, beside three other protocols. The presenter clicks twice
 a second while the audience watches all four tracks and requests previews, which watchers do not get while so large a run
 plays. Some viewers also ask *Why?* about the same miss at once. Then visitors open a link to the main run within ten
 seconds, and each gets a separate run. All clients have the same IP address. If they run on the server's machine, the
