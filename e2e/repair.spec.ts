@@ -71,7 +71,7 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
 
   await test.step('on a phone, the name of the current step shows its timers on request', async () => {
     await page.setViewportSize({ width: 390, height: 844 })
-    await expect(chart(page).getByTestId('timers')).toHaveText(['Routes'])
+    await expect(chart(page).getByTestId('timers')).toHaveText(['Pub/sub'])
     await chart(page).getByTestId('timers').focus()
     await expect(tip).toContainText('Leases every 10 s')
     await page.setViewportSize({ width: 1440, height: 900 })
@@ -83,7 +83,7 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
     await expect(chart(page)).toHaveCount(0)
     await step(page).getByRole('button', { name: 'More' }).click()
     await expect(totals).toHaveCount(4)
-    await leases.click()
+    await chart(page).getByTestId('timers').click()
     await expect(chart(page)).toHaveCount(0)
     await expect(setupPanel(page)).toBeVisible()
     await page.keyboard.press('Escape')
