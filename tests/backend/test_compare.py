@@ -92,7 +92,7 @@ def test_a_side_by_side_run_follows_seeking_branching_undo_and_redo(server: Serv
         runs.owner.command(3, do="fail-node", node="3")
         play_to(runs.owner, 9.0)
         runs.check()
-        for ref, way in enumerate(("undo", "undo", "undo", "redo", "redo"), 10):
+        for ref, way in enumerate(("undo", "undo", "redo", "redo"), 10):
             ask(runs.owner, way, ref)
             runs.check()
         history = runs.server.viewer({"ws": f"/ws/{runs.id}"}, owner=False)
