@@ -6,7 +6,6 @@ import {
   clickNode,
   closeDrawer,
   expect,
-  live,
   MESH,
   newRun,
   node,

@@ -1,6 +1,6 @@
 /** Tests changing the protocol of a run and its parameters. */
 import { test } from './fixtures.ts'
-import { conditions, expect, legitimate, live, newRun, openMesh, speed, until } from './page.ts'
+import { conditions, expect, legitimate, newRun, openLeipzig, openMesh, speed, until } from './page.ts'
 import { chooseProtocol, openParameters } from './setup.ts'
 
 test.use({ expectedErrors: [/422/] })
@@ -33,8 +33,7 @@ for (const [name, title] of [
 test('the set-up panel warns about risky parameters, and refuses invalid parameters @long', async ({
   page,
 }) => {
-  await page.goto('/')
-  await live(page)
+  await openLeipzig(page)
   const panel = await openParameters(page)
   const start = panel.getByRole('button', { name: /^Start a new run/ })
   await panel.getByLabel(/^Hello timeout/).fill('2.1')

@@ -1,13 +1,13 @@
 /** Tests choosing and configuring a radio model. */
 import { test } from './fixtures.ts'
 import {
-  MESH,
   clickBetween,
   conditions,
   expect,
-  live,
+  MESH,
   newRun,
   openCondition,
+  openLeipzig,
   openNetworks,
   openScenario,
   openSession,
@@ -167,8 +167,7 @@ test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own 
 })
 
 test('the details of a link show its measured quality in both directions @long', async ({ page }) => {
-  await page.goto('/')
-  await live(page)
+  await openLeipzig(page)
   await pause(page)
   await rested(page)
   const ends = await page.evaluate(() => {

@@ -63,7 +63,7 @@
     try {
       if (!(await opening.replace({ example: 'first-visit', ...(grows && { from_s: 0 }) }))) return
     } catch (error) {
-      return notices.showError('The run could not be started', asProblem(error))
+      return void notices.showError('The run could not be started', asProblem(error))
     }
     introduction.end()
     notices.describeRun(
