@@ -288,7 +288,8 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     const onSymbol = (spot: Spot): boolean => apart(spot, at) <= spot.r
     if (hit && 'node' in hit && this.spots().some(onSymbol)) return hit
     const isSelected = hit && ('node' in hit ? hit.node === focus.node : hit.link === focus.link)
-    if (hit && (this.playing || (via === 'touch' && (!isSelected || focus.message >= 0)))) return hit
+    if (hit && (this.playing || (via === 'touch' && (!isSelected || this.selected?.message !== undefined))))
+      return hit
     const link = linkBetween(world, flights.from[message]!, flights.to[message]!)
     return link < 0 ? { node: flights.to[message]!, message } : { link, message }
   }

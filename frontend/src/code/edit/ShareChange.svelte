@@ -4,7 +4,6 @@
   import { momentText } from '../../util/format'
   import { ui } from '../../state/openPanels.svelte'
   import { publicPath } from '../../util/rootPath'
-  import { run } from '../../run/run.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'
   import Cite from '../../share/Cite.svelte'
   import Pictures from '../../share/Pictures.svelte'
