@@ -64,7 +64,7 @@ def right_option(
     return _nearest(name, answer, options, rules)
 
 
-def quoting_option(name: str, answer: Value, written: list[str], options: list[str]) -> int | None:
+def quoting_option(name: str, answer: object, written: list[str], options: list[str]) -> int | None:
     """Return the only option that begins with the count `answer`, if its author wrote that count as `{name}`.
 
     The built-in lessons up to format 5 stated their right option in this way, and lecturers have copied them.
