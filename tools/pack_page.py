@@ -8,6 +8,7 @@ import py_compile
 import re
 import sys
 import zipfile
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -92,9 +93,9 @@ ENCODINGS = re.compile(
 DOCUMENTED = ("_pyodide/", "pyodide/")
 """Pyodide reads its own documentation while it starts."""
 ANSWERS = (
+    f"/api/examples/{examples.ORDER[0]}",
     "/api/gallery",
     "/api/networks",
-    "/api/networks/leipzig",
     "/api/protocols",
     "/api/schemas/scenario",
 )
@@ -185,14 +186,13 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
 
 
 def _prepare() -> None:
-    """Simulate the first example up to the time at which its sessions begin, and save that state."""
-    first = examples.ORDER[0]
-    scenario = load_scenario(examples.scenario(first))
-    start = examples.from_s(first)
-    assert start is not None
+    """Simulate the two examples of the introduction up to the times at which their sessions begin, and save them."""
     with TemporaryDirectory() as folder:
         prepared = Prepared(Path(folder), 0)
-        prepared.example(first, start, lambda: size_limits.build(scenario, Settings.from_env({})))
+        for name in examples.ORDER[:2]:
+            scenario = load_scenario(examples.scenario(name))
+            build = partial(size_limits.build, scenario, Settings.from_env({}))
+            prepared.example(name, examples.from_s(name), build)
         prepared.save(PREPARED)
 
 
