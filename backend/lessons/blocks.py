@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Literal
 
+from backend.lessons.inline import Style, written
 from backend.lessons.limits import (
     DEEPEST_LIST,
     LONGEST_PARAGRAPH,
@@ -35,6 +36,12 @@ class Block:
     is_underlined: bool = False
     children: list[Block] = field(default_factory=list)
 
+    def descendants(self) -> Iterator[Block]:
+        """Yield the blocks inside this block, at any depth."""
+        for child in self.children:
+            yield child
+            yield from child.descendants()
+
 
 class Markdown:
     """The `blocks` of a text. `without` names rules of markdown-it-py that do not apply.
@@ -49,7 +56,8 @@ class Markdown:
 
         self._error = error
         self._lines: set[int] = set()
-        self._characters = 0
+        self._characters = self._in_addresses = 0
+        self._reads_emphasis = "emphasis" not in without
         self._references: dict[str, Any] = {}
         self._limit(MOST_LINES_IN_ALL + 1, text.count("\n"), MOST_LINES_IN_ALL, "lines")
         # Instructions such as `Do: corrupt node=* layer=*` are read as written, so `inline` is called only for texts.
@@ -58,26 +66,33 @@ class Markdown:
         vars(self._parser).update(normalizeLink=str, normalizeLinkText=str, validateLink=bool)
         everywhere = ["paragraph", "reference", "blockquote", "list"]
         self._parser.block.ruler.before("code", "limits", self._check_line, {"alt": everywhere})
+        self._parser.block.ruler.after("limits", "item_text", _item_text)
+        self._parser.block.ruler.at("html_block", _comment_block, {"alt": everywhere[:3]})
         self._parser.inline.ruler.before("autolink", "comment", _comment)
         self.blocks = list(self._blocks(iter(self._parser.parse(text, self._references))))
 
-    def inline(self, source: str) -> str:
+    def inline(self, source: str, line: int) -> str:
         """Return a text in one line, as the web UI takes it. Emphasis becomes bold, and a link shows its address."""
-        parts: list[str] = []
-        depth, link = 0, (0, "")
+        pieces: list[tuple[Style, str]] = []
+        depth, start, address = 0, 0, ""
         for token in self._inline_tokens(source, self._references):
+            style: Style = "bold" if depth else "text"
+            if not self._reads_emphasis and token.type != "text_special":
+                style = "verbatim"
             if token.tag in ("strong", "em"):
                 depth += token.nesting
-                parts.append("**" if depth == max(token.nesting, 0) else "")
             elif token.type == "link_open":
-                link = len(parts), str(token.attrs["href"])
+                start, address = len(pieces), str(token.attrs["href"])
+                self._in_addresses += len(address)  # each use of a reference repeats its address
+                self._limit(line, self._in_addresses, MOST_CHARACTERS, "characters in the addresses of links")
             elif token.type == "link_close":
-                parts.append("" if link[1].endswith("".join(parts[link[0] :])) else f" ({link[1]})")
+                if not address.endswith("".join(text for _, text in pieces[start:])):
+                    pieces.append((style, f" ({address})"))
             elif token.type == "code_inline":
-                parts.append(f"`{token.content}`")
+                pieces.append(("code", token.content))
             else:
-                parts.append(" " if token.type.endswith("break") else token.content)
-        return "".join(parts).strip()
+                pieces.append((style, " " if token.type.endswith("break") else token.content))
+        return written(pieces)
 
     def _inline_tokens(self, source: str, env: dict[str, Any]) -> list[Token]:
         return self._parser.inline.parse(source, self._parser, env, [])
@@ -141,6 +156,27 @@ class Markdown:
             kept += [source[done:start], "\n" * source.count("\n", start, end)]
             done = end
         return "".join([*kept, source[done:]])
+
+
+def _item_text(state: StateBlock, line: int, end: int, silent: bool) -> bool:
+    """A rule that takes the rest of a bullet's line as text, so that `- 3.` or `- > 4` keeps its number and its sign."""
+    from markdown_it.rules_block import paragraph
+
+    opened = state.tokens[-1] if state.tokens else None
+    if opened is None or opened.type != "list_item_open" or not opened.map or opened.map[0] != line:
+        return False
+    return not _begins(state, line, "<!--", "```", "~~~") and paragraph(state, line, end, silent)
+
+
+def _comment_block(state: StateBlock, line: int, end: int, silent: bool) -> bool:
+    """The rule for HTML blocks, limited to comments. Other HTML is text, and must not swallow a `---` below it."""
+    from markdown_it.rules_block import html_block
+
+    return _begins(state, line, "<!--") and html_block(state, line, end, silent)
+
+
+def _begins(state: StateBlock, line: int, *starts: str) -> bool:
+    return state.src.startswith(starts, state.bMarks[line] + state.tShift[line])
 
 
 def _comment(state: StateInline, _silent: bool) -> bool:

@@ -27,7 +27,9 @@ from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import Scenario, in_full, load_scenario
 
 _VERSION_3_0 = "3.0.0"
-_FORMAT_9 = FormatRules("format 9")
+_FORMAT_9 = FormatRules(
+    "format 9", marks_options=False
+)  # an exercise has no questions, but may have checklists
 _FORMAT_8 = FormatRules("format 8")
 _FORMAT_7 = FormatRules("format 7", is_commonmark=False, marks_options=False, defaults_of=_VERSION_3_0)
 _FORMAT_6 = replace(_FORMAT_7, name="format 6")
@@ -37,7 +39,6 @@ _FORMAT_5 = replace(
     name="format 5",
     defaults_of="2.7.0",
     is_precise=False,
-    checks_questions=False,
     yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty"),
 )
 _FORMAT_4 = replace(
@@ -83,11 +84,11 @@ def as_markdown(text: str) -> tuple[str, tuple[str, ...]]:
     """Return the text of an earlier format as Markdown, and the rules of markdown-it-py that did not apply to it.
 
     These formats accepted the bullets and dashes of word processors. Indentation made no code block, and `---` directly
-    below a text made no heading.
+    below a text made no heading. They had no quotes, and no emphasis except the `**bold**` that the web UI reads.
     """
     text = re.sub(r"(?m)^[–—][-–—]*[ \t]*$", "---", text)
     text = re.sub(r"(?m)^[•–](?=[^\S\n])", "-", text)
-    return re.sub(r"(?m)^(#+|[-*+])\xa0", r"\1 ", text), ("code", "lheading")
+    return re.sub(r"(?m)^(#+|[-*+])\xa0", r"\1 ", text), ("code", "lheading", "blockquote", "emphasis")
 
 
 def example(rules: FormatRules, name: str) -> dict[str, Any]:

@@ -37,8 +37,6 @@ class FormatRules:
     """Seconds are rounded to tenths in texts and scores, as on the stopwatch of the web UI."""
     is_precise: bool = True
     """`delay`, shares and rates get three digits, and parameters all their digits. Otherwise they get one decimal."""
-    checks_questions: bool = True
-    """A question without marks has no grade if its nearest estimate is far off, or if it has any option in prose."""
     hides_closing_text: bool = True
     """The closing text of a challenge appears only once the challenge is solved."""
     counts_leavers: bool = False

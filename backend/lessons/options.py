@@ -25,13 +25,18 @@ _UNITS_S = {
     "month": 365 / 12 * _DAY_S,
     "year": 365 * _DAY_S,
 }
-_EXPLANATION = r"(?:\.|: .+|, (?!\d|or\b|and\b).+)?"
+_CONTINUATION = (
+    "or|and|but also|as well as|plus|times|per|for each|for every|maybe|perhaps|up to|at least|at most"
+)
+"""After a comma, these words change the number or the list, instead of explaining it."""
+_EXPLANATION = rf"(?:\.|: .+|, (?!\d|(?:{_CONTINUATION})\b).+)?"
 # A comma separates thousands where it can, as in 1,500. Otherwise it is a decimal comma, as in 0,3.
 _AMOUNT = re.compile(
     r"(?P<about>[Aa]bout )?"
     r"(?:(?P<grouped>[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)|(?P<plain>-?(?:\d*[.,])?\d+(?:[eE][-+]?\d+)?))"
     rf"(?:\s?(?P<unit>{'|'.join(_UNITS_S)})s?)?{_EXPLANATION}"
 )
+_MARKUP = re.compile(r"\*\*|`")
 _BETWEEN_NAMES = re.compile(r"(,? and |, |: |\.$)")
 
 
@@ -50,7 +55,7 @@ def right_option(
 
     `nodes` has the names of the network's nodes. Raises Ungraded, or ScenarioError if all numbers are wrong.
     """
-    options = [re.sub(r"\*\*|`", "", option) for option in options]
+    options = [_MARKUP.sub("", option) for option in options]
     if answer is None:
         raise Ungraded(f"`{name}` has no value here")
     if isinstance(answer, Names):
@@ -64,15 +69,15 @@ def right_option(
     return _nearest(name, answer, options, rules)
 
 
-def quoting_option(name: str, answer: object, written: list[str], options: list[str]) -> int | None:
-    """Return the only option that begins with the count `answer`, if its author wrote that count as `{name}`.
-
-    The built-in lessons up to format 5 stated their right option in this way, and lecturers have copied them.
-    """
-    if not isinstance(answer, int) or name.endswith("_s"):
-        return None
-    begin = [k for k, option in enumerate(options) if re.match(rf"{answer:,}\b", option)]
-    return begin[0] if len(begin) == 1 and written[begin[0]].startswith(f"{{{name}}}") else None
+def resembles_option(text: str, answer: Value, nodes: Collection[str]) -> bool:
+    """Return whether a list item outside the options is plain or an estimate, and so may be meant as an option."""
+    text = _MARKUP.sub("", text)
+    if isinstance(answer, Names):
+        return _BETWEEN_NAMES.split(text)[0] in (*nodes, *answer.names, "nobody")
+    if isinstance(answer, str):
+        return text.startswith(answer)
+    amount = _AMOUNT.match(text)
+    return amount is not None and bool(amount["about"] or _AMOUNT.fullmatch(text))
 
 
 def _only(right: list[int]) -> int:
@@ -96,7 +101,10 @@ def _nearest(name: str, answer: float, options: list[str], rules: FormatRules) -
     least = min(distances.values())
     right = _only([k for k, distance in distances.items() if distance == least])
     value, is_estimate = amounts[right]
-    if is_estimate and rules.checks_questions and not math.isclose(value, answer, rel_tol=1 - 1 / _FARTHEST):
+    for k, (other, _) in enumerate(amounts):
+        if round(abs(other - answer), 9) < least[0]:
+            raise Ungraded(f"this option is nearest to the answer, {text}, but lacks `about`", k)
+    if is_estimate and not math.isclose(value, answer, rel_tol=1 - 1 / _FARTHEST):
         raise Ungraded(f"the nearest estimate is far from the answer, {text}", right)
     return right
 

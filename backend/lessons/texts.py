@@ -10,10 +10,12 @@ from backend.lessons.document import LessonFile, Question, Step, Text
 from backend.lessons.format_rules import FormatRules
 from backend.lessons.goal import Requirement, first_unmet, parts, requirements, target
 from backend.lessons.measures import MEASURES, Moment, Value, figure, measure
-from backend.lessons.options import Ungraded, quoting_option, right_option
+from backend.lessons.options import Ungraded, resembles_option, right_option
 from engine.core.errors import ScenarioError
 
 _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
+_COMPARED = re.compile(r"(?:^| and | or )((?:(?! and | or )[^<>=])+)[<>=]+\s*\{([^{}]+)\}")
+"""A measure in a condition, and the placeholder with which it is compared."""
 
 
 class Texts:
@@ -98,6 +100,14 @@ class Texts:
         """Return the option that the author has marked, provided that the run confirms the line `Answer:`."""
         assert question.answer is not None
         line = question.answer
+        for name, quoted in _COMPARED.findall(line.text.replace("messages", "sends")):
+            if name.strip() == quoted.removeprefix(f"{len(self.seen)}:").strip():
+                remedy = (
+                    "the value that your marked option claims, as in `sends = 4`, or that of an earlier step"
+                )
+                raise self.file.error(
+                    line.line, "a measure that is compared with itself checks nothing", remedy
+                )
         (text,) = self.filled([line], now, literal)
         found = self.file.at_line(line, lambda: condition(text).found(now))
         if not self.file.at_line(line, lambda: condition(text).holds(now, shown=True)):
@@ -115,18 +125,29 @@ class Texts:
         assert question.answer is not None
         line, nodes = question.answer, now.run.network.names
         value = self.file.at_line(line, lambda: measure(line.text, now))
+        resembling = (
+            item for item in question.others if resembles_option(self.filled([item], now)[0], value, nodes)
+        )
+        if stray := question.split_off or next(resembling, None):
+            self._warn(stray, "this item may be meant as an option, but is nested or in another list")
+            return None
         try:
             return self.file.at_line(line, lambda: right_option(line.text, value, options, now.format, nodes))
         except Ungraded as reason:
-            quoting = quoting_option(line.text, value, [option.text for option in question.options], options)
-            if quoting is not None and not now.format.checks_questions:
-                return quoting
-            place = line if reason.option is None else question.options[reason.option]
-            self._warnings.append(
-                f"{self.file.file}:{place.line}: the question is shown without a grade, because {reason}. "
-                "With `Format: 8` above the title, you can mark the right option with `[x]`."
-            )
-            return None
+            self._warn(line if reason.option is None else question.options[reason.option], str(reason))
+        except ScenarioError:
+            if not question.others:
+                raise
+            self._warn(question.others[0], "no option is right, and this item is nested or in another list")
+        return None
+
+    def _warn(self, place: Text, reason: str) -> None:
+        """Tell the author which line costs a question its grade."""
+        self._warnings.append(
+            f"{self.file.file}:{place.line}: the question is shown without a grade, because {reason}. "
+            "To grade it, write `Format: 8` above the title, `[x]` at the right option, and a condition such as "
+            "`Answer: sends = 4`."
+        )
 
     def add_goal(self, line: Text, now: Moment) -> None:
         """Parse a line `Goal:`, and add its requirements to `goal`. Its numbers may be placeholders."""

@@ -197,7 +197,7 @@ def test_a_publication_that_one_subscriber_lacks_meets_no_goal_and_has_no_score(
     )
     ((_, result),) = player.refused
     assert (player.challenge.best.value, result.value) == (0.01, None)
-    assert result.reason == "`delay` has no value, because the publication has not reached every subscriber."
+    assert result.reason == "`delay` has no value, because no delivery to all subscribers has happened."
 
 
 def test_a_network_that_is_still_wrong_ends_no_step_and_a_text_says_so():

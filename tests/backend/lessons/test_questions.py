@@ -65,12 +65,17 @@ def test_the_marked_option_is_right_whatever_it_says_and_its_mark_is_not_in_the_
         (text("sends = 1"), 0, "the answer is false, because the run has sends = 4"),
         (text("delay = none"), 0, "the run has delay = 0.03"),
         (text("sends = 4 or sneds = 4"), 0, "no such measure"),
+        (text("sends = {sends}"), 0, "compared with itself"),
+        (text("nodes = 4 and messages >= {1: sends}"), 0, "compared with itself"),
         (text("sends"), 0, "not a condition"),
         (text("sends = 4\nAnswer: sends = 4"), 1, "a second line `Answer:`"),
         (text("sends = 4", "- 3\n- 4"), -2, "no option is marked"),
         (text("sends = 4", "- [x] 3\n- [X] 4"), 3, "a second marked option"),
         (text("sends = 4", "- [x] 4\n- 3\n  - [x] or 4"), 4, "a mark inside an option"),
         (text("sends = 4", "- [x] 4\n- 3\n\nHint:\n\n- [x] 4"), 7, "a mark outside the options"),
+        (text("sends = 4", "- [x] 4\n  - [ ] 3\n- 2"), 3, "a mark inside an option"),
+        (text("sends = 4", "- [x] 4\n- 3\n\nor\n\n- [ ] 2"), 7, "a mark outside the options"),
+        (text("sends = 4", "- \\[x] 4\n- 3"), -2, "no option is marked"),
         (text("sends = 4", "- [x] 4\n- {sends}"), 3, "two options are equal"),
         (text("sends", head=""), 2, "format 1 has no marks"),
         (text("sends = 4", head="Format: 6"), 2, "format 6 has no marks"),
@@ -146,6 +151,11 @@ def test_among_plain_options_the_exact_value_or_the_nearest_estimate_is_right(na
         ("battery_days", 657, "about 600 days|more than 1 year", 1),
         ("delay", 0.02, "about 0.01|about 0.03", 1),
         ("healing", 18.3, "about 5 s|about 2 min", 0),
+        ("healing", 1.9, "2 s|about 5 s", 0),
+        ("delay", 0.03, "about 80 ms|25 ms", 1),
+        ("upkeep", 4, "about 4, per minute|about 240, per minute", 0),
+        ("sends", 4, "about 1, maybe up to 5|about 6, maybe up to 9", 0),
+        ("receivers", nodes("a", "b"), "a, b, but also c|a, as well as b", 0),
         ("delay", None, "0 s|never", None),
         ("receivers", nodes("3"), "3, 2, 1|3", 0),
         ("receivers", nodes("a"), "a|a or b", 1),
@@ -159,16 +169,25 @@ def test_a_question_with_an_option_that_could_be_misread_has_no_grade(name, answ
 
 
 @pytest.mark.parametrize(
-    ("head", "options", "right"),
+    ("options", "below"),
     [
-        ("Format: 2", "- none is sent\n- {sends} are sent", 1),
-        ("Format: 2", "- 4 in all\n- {sends} for each node", None),
-        ("Format: 2", "- none is sent\n- 4 are sent", None),
-        ("Format: 6", "- none is sent\n- {sends} are sent", None),
+        ("- {sends} for each node\n- In all, 4", 2),
+        ("- about 50\n- about 100", 2),
+        ("- about 2\n- about 9\n\nor\n\n- four", 7),
+        ("- about 2\n- about 9\n  - about 4", 4),
+        ("- 3\n- 5\n  - 4 in all", 4),
+        ("- 3\n  - 4", 3),
     ],
 )
-def test_up_to_format_5_the_placeholder_of_the_asked_count_states_the_right_option(head, options, right):
-    assert play("sends", options, head=head).steps[0].prediction.right == right
+@pytest.mark.parametrize("head", ["Format: 5", "Format: 6"])
+def test_an_earlier_format_opens_a_doubtful_question_without_a_grade(head, options, below):
+    player = play("sends", options, head=head)
+    assert player.steps[0].prediction.right is None
+    assert [warning.split(": ")[0] for warning in player.warnings] == [f"x.md:{ANSWER_LINE + below}"]
+
+
+def test_a_nested_explanation_costs_no_grade():
+    assert play("sends", "- 3\n  - 4 would be more\n- 4", head="Format: 6").steps[0].prediction.right == 1
 
 
 def test_the_lesson_command_names_the_line_that_costs_a_question_its_grade(tmp_path, capsys):
