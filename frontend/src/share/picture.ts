@@ -12,7 +12,6 @@ import { ui } from '../state/openPanels.svelte'
 import { shownMaps } from '../state/picture.svelte'
 import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
-import { joined } from '../story/status'
 import { overlayOf } from '../structure/overlayOf'
 import { panes } from '../structure/panes.svelte'
 import { clock, plural } from '../util/format'
@@ -42,7 +41,7 @@ function captionOf(): Caption {
   const drawn = captionFrom(source)
   // Nobody has asked for the preview that follows a fault, so the picture is still about the fault.
   if (story && drawn && source === 'preview' && previewing.isLive)
-    return { ...drawn, title: story.title, text: joined(story.text, drawn.title) }
+    return { ...drawn, title: story.title, text: [story.text, drawn.title].filter(Boolean).join(' ') }
   return drawn ?? { title: run.scenario?.name || run.protocol?.title || 'Ringcast', text: '' }
 }
 

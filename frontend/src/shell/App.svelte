@@ -13,6 +13,7 @@
   import { showsRun } from '../palette/timeCommands'
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
+  import { isCounterexample } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { followPresenter } from '../state/shownView.svelte'
@@ -275,7 +276,9 @@
           {#if run.welcomed && run.state?.hunt}
             <Lazy part={() => import('../classroom/HuntBar.svelte')} />
           {/if}
-          {#if run.welcomed && (!embedding || session.moment?.question)}<SharedMoment />{/if}
+          <!-- A counterexample's note names its own moment. -->
+          {#if run.welcomed && (session.moment?.question || !(embedding || isCounterexample(run.scenario)))}<SharedMoment
+            />{/if}
           <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
         </div>
       </div>

@@ -53,7 +53,7 @@ export const sharedView = (): View => ({
 
 /** Requests the link for a shared view. *Why?* has rewound the run to before the outcome that it explains. */
 export const linkFor = ({ why }: View): Promise<SharedLink> =>
-  why ? api.linkToPresent(run.session) : api.link(run.session)
+  api.link(run.session, { present: Boolean(why) })
 
 export function restoreView(view: View): void {
   waiting = view.selected.length ? view : null

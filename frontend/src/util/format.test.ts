@@ -6,6 +6,7 @@ import {
   clock,
   lowerBoundText,
   plural,
+  momentText,
   secondsText,
   nameList,
   times,
@@ -62,6 +63,7 @@ it('writes ordinal numbers', () => {
 it('shows the clock in seconds, later in minutes, and never ahead of the time', () => {
   const texts = [0, 33.5, 33.59, 599.99, 600, 3600.5].map((t) => secondsText(t))
   expect(texts).toEqual(['0.0 s', '33.5 s', '33.5 s', '599.9 s', '10:00.0', '1:00:00'])
+  expect([3.5, 3.99, 4, 599.9, 724.9].map(momentText)).toEqual(['3 s', '3 s', '4 s', '599 s', '12:04'])
 })
 
 it('never rounds a lower bound up', () => {

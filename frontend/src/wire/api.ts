@@ -325,9 +325,9 @@ export const api = {
       signal,
     })
   },
-  link: (id: string, options?: RequestInit) => json<SharedLink>(`/api/sessions/${part(id)}/link`, options),
-  /** Returns a link to the present of a session, even while it shows its past. */
-  linkToPresent: (id: string) => json<SharedLink>(`/api/sessions/${part(id)}/link?present=true`),
+  /** With `present`, the link leads to the present of a session, even while it shows its past. */
+  link: (id: string, { present, signal }: { present?: boolean; signal?: AbortSignal } = {}) =>
+    json<SharedLink>(`/api/sessions/${part(id)}/link${present ? '?present=true' : ''}`, { signal }),
   comparison: (id: string, accounts = false) =>
     json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison${accounts ? '?accounts=true' : ''}`),
   optimum: (id: string, publication: number, signal: AbortSignal) =>
