@@ -4,6 +4,7 @@ A lesson is simulated by the engine when it is opened. The code of an exercise i
 """
 
 import re
+from collections.abc import Mapping
 from functools import lru_cache
 from pathlib import Path
 
@@ -33,11 +34,17 @@ def files(own: Path | None) -> dict[str, LessonFile]:
     by_name: dict[str, LessonFile] = {}
     for path in paths:
         lesson = read_lesson(path.name, _content(path))
-        if lesson.name in by_name or not _NAME.fullmatch(lesson.name):
-            problem = "this name is taken" if lesson.name in by_name else "this name cannot be part of a URL"
+        if problem := name_problem(lesson.name, by_name):
             raise ScenarioError(path.name, lesson.name, "a new file name of a-z, digits and -", problem)
         by_name[lesson.name] = lesson
     return by_name
+
+
+def name_problem(name: str, others: Mapping[str, LessonFile]) -> str:
+    """Return why a server cannot offer a lesson with this name beside the `others`, or "" if it can."""
+    if name in others:
+        return f"this name is taken by the lesson “{others[name].intro.title.text}” in {others[name].file}"
+    return "" if _NAME.fullmatch(name) else "this name cannot be part of a URL"
 
 
 def _content(path: Path) -> bytes:

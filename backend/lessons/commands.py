@@ -22,6 +22,8 @@ def timed_command(file: LessonFile, text: Text) -> tuple[Text, float, dict[str, 
         if not sign:
             raise file.error(text.line, f"no value in {part}", 'NAME=VALUE, or NAME="VALUE with blanks"')
         fields[name] = _value(name, value)
+    if "link" in fields and len(fields["link"]) != 2:
+        raise file.error(text.line, "link: not a link", "two node ids with a comma, such as link=a,b")
     file.at_line(text, lambda: check_tree(fields), fields=True)
     t = fields.pop("t", 0.0)
     if not isinstance(t, int | float):

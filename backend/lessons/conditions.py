@@ -106,7 +106,9 @@ def comparisons(text: str) -> tuple[Comparison, ...]:
     for part in map(str.strip, _AND.split(text)):
         found = _COMPARISON.fullmatch(part)
         if found is None or (found[2] != "=" and not _NUMBER.fullmatch(found[3])):
-            raise ScenarioError(part, part, f"{_FORMS}; numbers have no unit", "not a condition")
+            raise ScenarioError(
+                part, part, f"{_FORMS}; numbers have no unit, and lists no `and`", "not a condition"
+            )
         parsed.append(Comparison(*found.groups()))
     return tuple(parsed)
 

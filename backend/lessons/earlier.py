@@ -59,7 +59,7 @@ LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5, "6": _FORMAT_6
 """The rules of a lesson, by the value of its `Format:` line."""
 EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4, "7": _FORMAT_7, "9": _FORMAT_9}
 """The rules of an exercise, by the value of its `Format:` line."""
-WITHOUT_FORMAT_LINE = _FORMAT_1
+WITHOUT_FORMAT_LINE = replace(_FORMAT_1, name="a file without `Format:`")
 
 _SAME_CHALLENGE = {
     "8034fad4_304117f8": "8034fad4",

@@ -158,7 +158,8 @@ class ExerciseFile(LessonFile):
         if key in KEYS:
             problem = f"{self.format.name} has no setting {key}"
             raise self.error(value.line, problem, "`Format: 9` above the title")
-        raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
+        remedy = f"{', '.join(KEYS)}; {self.format.name} is for exercises, and `Format: 8` for lessons"
+        raise self.error(value.line, f"unknown word {key}", remedy)
 
     def store(self, key: str, value: Text) -> None:
         """Store a setting. Raises ScenarioError if the file has it already."""

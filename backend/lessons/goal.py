@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from backend.lessons.conditions import Comparison, comparisons
-from backend.lessons.measures import Moment, absence, figure, in_digits, measure, quantity
+from backend.lessons.measures import OF_NODE, Moment, absence, figure, in_digits, measure, quantity
 
 _ELSE = re.compile(r"\s*,\s*else:\s*", re.IGNORECASE)
 _SIGNS = {"=": "exactly", "<": "less than", ">": "more than", "<=": "at most", ">=": "at least"}
@@ -49,7 +49,10 @@ def in_figures(wanted: Comparison, now: Moment) -> str:
     if value is None:
         return without_value(name)
     if isinstance(value, int | float) and wanted.number is not None:
-        return f"{quantity(name, value, now.format)}, but the goal is {_SIGNS[wanted.sign]} {target(wanted)}."
+        # A measure of a node, such as `published d`, is no unit.
+        is_unit = name.partition(" ")[0] not in OF_NODE or name.startswith("lacks ")
+        found = quantity(name, value, now.format) if is_unit else f"`{name}` is {in_digits(value)}"
+        return f"{found}, but the goal is {_SIGNS[wanted.sign]} {target(wanted)}."
     return f"`{name}` is {figure(name, value, now.format)}, but the goal is {wanted.written}."
 
 

@@ -13,7 +13,8 @@ from backend.lessons.measures import MEASURES, Moment, Value, figure, measure
 from backend.lessons.options import Ungraded, resembles_option, right_option
 from engine.core.errors import ScenarioError
 
-_PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
+_PLACEHOLDER = re.compile(r"\{(?![^\s{}]*,)(?:(\d{1,9}):)?([^{}]+)\}")
+"""A set such as `{a, b}` is text."""
 _COMPARED = re.compile(r"(?:^| and | or )((?:(?! and | or )[^<>=])+)[<>=]+\s*\{([^{}]+)\}")
 """A measure in a condition, and the placeholder with which it is compared."""
 
@@ -111,8 +112,18 @@ class Texts:
         (text,) = self.filled([line], now, literal)
         found = self.file.at_line(line, lambda: condition(text).found(now))
         if not self.file.at_line(line, lambda: condition(text).holds(now, shown=True)):
-            remedy = "a condition that is true when the step ends; check the marked option too"
+            remedy = (
+                "a condition that is true when the step ends, with `= none` for what has not happened; "
+                "check the marked option too"
+            )
             raise self.file.error(line.line, f"the answer is false, because the run has {found}", remedy)
+        latest = now.latest
+        if "delay" in condition(text).names and not (latest and (latest.expected or latest.out_of_reach)):
+            cause = "nobody subscribes to the publication" if latest else "nothing was published"
+            self._warnings.append(
+                f"{self.file.file}:{line.line}: `delay` has no value only because {cause}. Check the line `Do:` and its "
+                "channel. If you mean this, write `Answer: delivered = 0`."
+            )
         for k, option in enumerate(options):
             if option in options[:k]:
                 raise self.file.error(

@@ -9,6 +9,7 @@ from typing import Any
 from engine.documents.limits import MAX_DOCUMENT
 from ringcast.cli.commands import add_command
 from ringcast.inputs.files import read_file
+lazy from backend import lessons
 lazy from backend.lessons.answers import Lesson
 lazy from backend.lessons.exercise_file import ExerciseFile, read_lesson
 lazy from backend.lessons.measures import vocabulary
@@ -34,6 +35,12 @@ def _check(args: argparse.Namespace) -> int:
         file = read_lesson(Path(name).name, read_file(name, MAX_DOCUMENT))
         if file.note:
             print(f"ringcast: {file.file}: {file.note}", file=sys.stderr)
+        is_built_in = Path(name).resolve().is_relative_to(lessons.FOLDER.resolve())
+        if not is_built_in and (problem := lessons.name_problem(file.name, lessons.files(None))):
+            print(
+                f"ringcast: {file.file}: rename this file for `ringcast serve`, because {problem}",
+                file=sys.stderr,
+            )
         if isinstance(file, ExerciseFile):
             _check_exercise(file)
             continue

@@ -123,6 +123,7 @@ def test_an_exercise_may_have_comments_underlined_headings_and_long_fences():
         ("- a\n\n  ## Next", 2, "no meaning in a list"),
         ("- a\n\n  ---\n\n  It took 4.", 2, "no meaning in a list"),
         ("> Answer: sends = 4", 0, "an instruction in a list or a quote"),
+        ("| a | b |\n|---|---|\n| 1 | 2 |", 1, "cannot show a table"),
         ("- Do: halt", 0, "an instruction in a list or a quote"),
         ("- a\n  Do: halt", 1, "an instruction in a list or a quote"),
         ("**How many?**\n\n- 3\n- [x] 4", 3, "a mark outside the options"),

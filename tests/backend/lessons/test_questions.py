@@ -67,6 +67,7 @@ def test_the_marked_option_is_right_whatever_it_says_and_its_mark_is_not_in_the_
         (text("sends = 4 or sneds = 4"), 0, "no such measure"),
         (text("sends = {sends}"), 0, "compared with itself"),
         (text("nodes = 4 and messages >= {1: sends}"), 0, "compared with itself"),
+        (text("sends = 4", "- [x] 4\n- 3\n\nIt took 4."), 5, "before they answer"),
         (text("sends"), 0, "not a condition"),
         (text("sends = 4\nAnswer: sends = 4"), 1, "a second line `Answer:`"),
         (text("sends = 4", "- 3\n- 4"), -2, "no option is marked"),
@@ -77,7 +78,7 @@ def test_the_marked_option_is_right_whatever_it_says_and_its_mark_is_not_in_the_
         (text("sends = 4", "- [x] 4\n- 3\n\nor\n\n- [ ] 2"), 7, "a mark outside the options"),
         (text("sends = 4", "- \\[x] 4\n- 3"), -2, "no option is marked"),
         (text("sends = 4", "- [x] 4\n- {sends}"), 3, "two options are equal"),
-        (text("sends", head=""), 2, "format 1 has no marks"),
+        (text("sends", head=""), 2, "a file without `Format:` has no marks"),
         (text("sends = 4", head="Format: 6"), 2, "format 6 has no marks"),
         (text("sends = 4", "- 3\n- 4", head="Format: 6"), 0, "an answer is only a measure"),
         (text("sends", "- 3\n- 5", head="Format: 6"), 0, "no option is right"),
@@ -184,6 +185,35 @@ def test_an_earlier_format_opens_a_doubtful_question_without_a_grade(head, optio
     player = play("sends", options, head=head)
     assert player.steps[0].prediction.right is None
     assert [warning.split(": ")[0] for warning in player.warnings] == [f"x.md:{ANSWER_LINE + below}"]
+
+
+def test_empty_brackets_are_a_box_and_a_set_is_no_placeholder():
+    assert play("sends = 4", "- [] {2, 4}\n- [x] {sends}").steps[0].prediction.options == ["{2, 4}", "4"]
+
+
+def test_the_author_is_warned_if_there_is_no_delay_only_because_nobody_subscribes():
+    written = text("delay = none").replace("channel=news", "channel=News")
+    (warning,) = Player(LessonFile("x.md", written)).warnings
+    assert warning.startswith(f"x.md:{ANSWER_LINE}: `delay` has no value only because nobody subscribes")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "remedy"),
+    [
+        ("publications = 1", "publications = 1\nWatch.", "line 15 continues this instruction"),
+        ("Do: ", "Do: fail-link link=2-3\nDo: ", "link=a,b"),
+    ],
+)
+def test_the_error_of_an_instruction_gives_the_remedy_in_the_words_of_a_lesson(old, new, remedy):
+    with pytest.raises(ScenarioError) as caught:
+        Player(LessonFile("x.md", text("sends = 4").replace(old, new)))
+    assert remedy in caught.value.allowed
+
+
+def test_the_lesson_command_warns_of_the_name_of_a_built_in_lesson(tmp_path, capsys):
+    (tmp_path / "03-shortcuts.md").write_text(text("sends = 4"), "utf-8")
+    assert main(["lesson", str(tmp_path / "03-shortcuts.md")]) == 0
+    assert "rename this file for `ringcast serve`, because this name is taken" in capsys.readouterr().err
 
 
 def test_a_nested_explanation_costs_no_grade():
