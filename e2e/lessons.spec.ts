@@ -147,6 +147,22 @@ test.describe('lessons', () => {
     await expect(grade).toHaveText(text, { timeout: 120_000 })
     await expect(panel.getByRole('radio').first()).toBeChecked()
 
+    await test.step('Back keeps the choice, and does not show the answer while the run rewinds', async () => {
+      await panel.getByRole('button', { name: 'Next', exact: true }).click()
+      const back = panel.getByRole('button', { name: 'Back', exact: true })
+      const shownAtOnce = await back.evaluate(async (button: HTMLElement) => {
+        const lesson = button.closest('aside')!
+        button.click()
+        await Promise.resolve() // Svelte updates the page in a microtask, before the server can answer.
+        return lesson.textContent
+      })
+      expect(shownAtOnce).toContain('Step 1 of')
+      expect(shownAtOnce).not.toContain('the right answer')
+      await expect(panel.getByRole('radio').first()).toBeChecked()
+      await run(panel)
+      await expect(grade).toHaveText(text)
+    })
+
     const challenge = panel.getByTestId('challenge')
     await test.step('the commands of the solution tie with it, although they come earlier', async () => {
       await goToStep(panel, 4)

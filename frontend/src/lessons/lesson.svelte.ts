@@ -54,6 +54,8 @@ export class OpenLesson {
   private scenario = -1
   /** How many new runs are on their way. The run that is still shown says nothing about the step. */
   private restarts = $state(0)
+  /** The server's count of jumps when `go` asked it to rewind. Until the count changes, the moment shown is too late. */
+  private jumpsBeforeRewind = $state<number | null>(null)
   /** The step's run could not be opened, so the run that is shown belongs to something else. */
   hasFailed = $state(false)
   /** The step whose run was shown last. */
@@ -85,6 +87,7 @@ export class OpenLesson {
       const { state } = run
       if (this.step.end <= this.step.start) return 'after'
       if (this.left || this.restarts || !run.welcomed || state?.replaying !== null) return 'before'
+      if (state.jumps === this.jumpsBeforeRewind) return 'before'
       if (state.t >= this.step.end - NEAR_S) return 'after'
       return state.playing ? 'running' : 'before'
     })
@@ -183,6 +186,7 @@ export class OpenLesson {
     const isOurs = this.ready && run.session === this.session && scenario === this.scenario
     if (isOurs && !session.diverged && !this.addedEvents.length && start <= run.present + NEAR_S) {
       if (run.state?.playing) session.pause()
+      if (run.state && run.state.t > start + NEAR_S) this.jumpsBeforeRewind = run.state.jumps
       if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) session.seek(start)
       this.arrive()
     } else await this.restart(false, atEnd ? this.step.end : start)
@@ -193,6 +197,7 @@ export class OpenLesson {
     const document = solution ? this.lesson.challenge?.solution : this.lesson.scenarios[this.step.run]
     const scenario = document as unknown as Scenario
     this.restarts++
+    this.jumpsBeforeRewind = null
     try {
       if (!(await opening.replace({ scenario, from_s, play: solution }))) return
       this.scenario = this.step.run
@@ -259,6 +264,7 @@ export class OpenLesson {
   /** Runs the simulation to the end of the step, at a speed that the student can follow. */
   play(): void {
     const { start, end } = this.step
+    this.jumpsBeforeRewind = null
     // Nobody votes after the run has given the answer away.
     if (session.poll?.result === null && !session.asksForPlace) session.closePoll()
     // The lesson's text is about the original code, so a draft must not stand beside its run.

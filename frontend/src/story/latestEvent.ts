@@ -204,5 +204,7 @@ export function verdictOf(
   const when = isEarlier ? `${healed.time} after ${moment}` : `in ${healed.time}`
   if (judgedUpTo) return { tone: 'plain', text: `The checked layers recovered ${when}.`, caveat }
   const outcome = isChange ? 'Up to date' : canHeal(facts) ? 'Healed' : 'Correct again'
-  return { tone: 'correct', text: `${outcome} ${when}.`, caveat }
+  // "Correct again in 3 s" would read as a forecast.
+  const time = outcome === 'Correct again' ? when.replace(/^in /, 'after ') : when
+  return { tone: 'correct', text: `${outcome} ${time}.`, caveat }
 }

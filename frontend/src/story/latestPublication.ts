@@ -25,6 +25,8 @@ function linkOf(scene: Scene, p: Publication, missed?: { number: number } | null
   return { label: missed ? 'Why?' : 'Its route', publication: (missed ?? p).number }
 }
 
+const isBeforeStep = ({ stepStart = 0 }: Scene, p: Publication): boolean => p.t < stepStart
+
 const becauseOf = ({ duplicated }: Scene, p: Publication): Words =>
   duplicated?.number === p.number ? say`, ${duplicated.because}` : []
 
@@ -34,7 +36,7 @@ export function publicationSentence(scene: Scene, p: Publication): Told {
   const own = p.number === scene.ownPublication
   // A miss must not be mistaken for the later publication that the pictures show.
   const earlier = missed > 0 && (scene.pictured ?? scene.publications.at(-1)?.number ?? 0) > p.number
-  const clause = publicationClause(p, scene.name, { own, earlier })
+  const clause = publicationClause(p, scene.name, { own, earlier, beforeStep: isBeforeStep(scene, p) })
   return {
     words: sentence(missed ? clause : say`${clause}${becauseOf(scene, p)}`),
     link: linkOf(scene, p, missed ? p : null),
@@ -93,7 +95,8 @@ export function publicationPlace(
   const wanted = scene.pictured ?? Math.max(completed, elsewhere, scene.ownPublication ?? 0)
   const p = publications.find(({ number }) => number === wanted) ?? publications.at(-1)
   if (!p) return { glyph: 'pub', lead: 'Nothing has been published yet', text: '', details: [] }
-  const whose = p.number === scene.ownPublication ? 'your' : 'the latest'
+  const whose =
+    p.number === scene.ownPublication ? 'your' : isBeforeStep(scene, p) ? 'the earlier' : 'the latest'
   const on = leaving ? channelText('on', p.channel, scene.topics) : ''
   const it =
     p === publications.at(-1) ? `${whose} publication${on}` : `the publication${on} at ${timeText(p.t)}`

@@ -1,6 +1,6 @@
 /** Tests the wording of a publication's outcome. */
 
-import { it } from 'vitest'
+import { expect, it } from 'vitest'
 import { publicationOf } from '../run/publicationFixture'
 import { expectWording } from '../util/wordingFixture'
 import type { Publication } from '../wire/messages.gen'
@@ -65,3 +65,8 @@ it('words the outcome of a publication', () =>
     'nodes failed that do not await it': told(TRAVELLING, 'n0', 'x'),
     '2 failed while they awaited it': told(TRAVELLING, 'n1', 'n2'),
   }))
+
+it("calls a publication earlier if it was made before a lesson's step", () => {
+  const words = publicationClause(published(1, 1), String, { beforeStep: true })
+  expect(plainText(words)).toMatch(/^the earlier publication from/)
+})

@@ -31,13 +31,19 @@ interface Circumstances {
   own?: boolean
   /** It was missed, and the pictures show a later publication, so its time is named. */
   earlier?: boolean
+  /** It belongs to an earlier step of the lesson. */
+  beforeStep?: boolean
 }
 
 /** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
-export function publicationClause(p: Publication, name: Name, { own, earlier }: Circumstances = {}): Words {
+export function publicationClause(
+  p: Publication,
+  name: Name,
+  { own, earlier, beforeStep }: Circumstances = {},
+): Words {
   const noun = p.is_by_subscriber ? 'other subscriber' : 'subscriber'
   const when = earlier ? ` at ${timeText(p.t)}` : ''
-  const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
+  const it = say`${own ? 'your' : beforeStep ? 'the earlier' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
   const missed = missedBy(p)
   const inReach = countOf(p, { expected: false }) ? ' in reach' : ''

@@ -59,6 +59,8 @@ export interface Scene {
   followed: number | null
   /** The number of the publication that the pictures show; null: the latest. */
   pictured: number | null
+  /** The time at which a lesson's step begins. An older publication must not seem to answer the step's question. */
+  stepStart?: number
   /** What the server has answered to *Why?*, by the number of the publication. */
   answers: ReadonlyMap<number, Why>
   /** false: the server cannot explain publications, as on a testbed. */

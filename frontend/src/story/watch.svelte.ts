@@ -132,6 +132,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       deeds,
       publications,
       ownPublication: own?.number ?? null,
+      stepStart: ui.parts ? ui.stepStart : 0,
       followed: followed(),
       pictured: run.shownPublication,
       answers: answers(),
