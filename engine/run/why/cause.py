@@ -139,7 +139,7 @@ class _Teller:
             period = self.describe.period(correction, first.beliefs[0])
             belief = self._belief(first.beliefs[0], period.since, period.until)
         self.replays.events_left = EVENT_EVENTS
-        event = self._event(first, told, was_right=period.was_right)
+        event = self._event(first, told, period)
         steps = self.describe.belief_steps(first, period, event) if belief else [*first.before, first.step]
         first.step["text"] += self._others(first, told)
         also = self._also(first, event)
@@ -157,7 +157,7 @@ class _Teller:
 
     # --- the event and the headline
 
-    def _event(self, first: Told, told: list[Told], *, was_right: bool) -> Event | None:
+    def _event(self, first: Told, told: list[Told], period: Period) -> Event | None:
         """Return the event that has led to the deciding correction, if there is one."""
         correction, events, until = first.correction, self.events, told[-1].step["t"]
         if isinstance(correction, LeftOut):
@@ -178,7 +178,7 @@ class _Teller:
         if not isinstance(correction, Restored):
             return events.suspected(first.suspects) or events.movement()
         # If the publication is also missed without the recent commands, something else explains more.
-        condition = events.movement() or events.start_or_losses(was_right=was_right)
+        condition = events.movement() or events.start_or_losses(was_right=period.was_right())
         return (condition if is_tested else None) or events.latest(until) or condition
 
     def _headline(self, first: Told, told: list[Told], event: Event | None) -> str:

@@ -1,7 +1,8 @@
 """Makes reference runs, in which the same publication should reach the subscriber. They supply routes and right values.
 
 The reference is the run after 60 s of healing, then the run without faults, and then the run 2 s and 8 s later. The
-search also tries single losses and nodes, and leaves out single commands.
+search also tries single losses and nodes, and leaves out single commands. In a large network, the healing is the most
+expensive part of a search, so a run that already delivers after part of that time is tried first.
 """
 
 from collections.abc import Iterator
@@ -20,6 +21,8 @@ HEALING_S = 60.0
 SOON_S = (2.0, 8.0)
 MOST_EVENTS = 400_000
 """A reference run simulates at most this many events before it publishes."""
+EARLY_EVENTS = 100_000
+"""After this many events of healing, the run is tried for the first time."""
 
 
 @dataclass(frozen=True)
@@ -47,8 +50,17 @@ def references(replays: Replays, v: int, commands: dict[int, Command]) -> Iterat
         *((s, None) for s in SOON_S),
     ):
         with suppress(PluginError, ProtocolBug, ScenarioError):
-            if (run := _until_publication(replays, first_fault_s)) is not None:
-                yield _reference(replays, run, v, in_periods(run, ahead_s), commands)
+            if (run := _until_publication(replays, first_fault_s)) is None:
+                continue
+            until, last_event = run.now + in_periods(run, ahead_s), run.events + MOST_EVENTS
+            may_be_early = ahead_s == HEALING_S and replays.can_copy_nodes
+            if may_be_early and not replays.advance(run, until, EARLY_EVENTS):
+                events_left = replays.events_left
+                if (early := _reference(replays, replays.copier(run)(), v, commands)).route:
+                    yield early
+                replays.events_left = events_left  # a failed attempt must not prevent the later ones
+            replays.advance(run, until, max(1, last_event - run.events))
+            yield _reference(replays, run, v, commands)
 
 
 def _until_publication(replays: Replays, first_fault_s: float | None) -> Run | None:
@@ -76,11 +88,10 @@ def _until_publication(replays: Replays, first_fault_s: float | None) -> Run | N
     return run
 
 
-def _reference(replays: Replays, run: Run, v: int, ahead_s: float, commands: dict[int, Command]) -> Reference:
-    """Let the run continue for `ahead_s`, and publish in a copy of it."""
+def _reference(replays: Replays, run: Run, v: int, commands: dict[int, Command]) -> Reference:
+    """Publish in a copy of the run, or in the run itself if its nodes cannot be copied."""
     publication, index = replays.publication, replays.publish_index
     assert index is not None
-    replays.advance(run, publication.t + ahead_s, MOST_EVENTS)
     source = Source(run.simulation, run.now - publication.t)
     if replays.can_copy_nodes:
         run = replays.copier(run)()

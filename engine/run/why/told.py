@@ -1,8 +1,11 @@
 """Describes a single correction in words, and the steps around it."""
 
 import re
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import cache
+from math import inf, nextafter
 from typing import Any, NamedTuple
 
 from engine.commands.command import Command
@@ -14,7 +17,7 @@ from engine.run.run import Run
 from engine.run.simulation.simulation import Simulation
 from engine.run.why.beliefs import Belief, beliefs
 from engine.run.why.case import how_lost, withheld_by
-from engine.run.why.change_watch import ChangeWatch
+from engine.run.why.change_watch import Change, ChangeWatch
 from engine.run.why.command_words import CommandWords, moment, span
 from engine.run.why.ending import copies_at
 from engine.run.why.events import Event
@@ -34,6 +37,10 @@ WORDING_EVENTS = 600_000
 """The budget of the replays that find out since when and until when the deciding node was wrong."""
 AROUND_S = 30.0
 """How far before and after the deciding moment those replays look."""
+STEP = 1 / 15
+"""They first look back by this fraction of that time, and they look ahead in steps of this fraction."""
+LEARNING_EVENTS = 30_000
+"""Once the node has replaced its wrong value by another wrong value, they look ahead for about this many events."""
 _HOW_LOST = {
     "loss": "was lost on the radio",
     "fading": "was too weak to be received",
@@ -77,7 +84,8 @@ class Period(NamedTuple):
 
     since: float | None = None
     until: float | None = None
-    was_right: bool = False
+    was_right: Callable[[], bool] = bool
+    """This may need a long replay, and only a miss without an event needs the result."""
     has_learnt: bool = False
 
 
@@ -188,22 +196,47 @@ class Describer:
             """Return the watched value."""
             return {0: as_text(value_at(simulation, v, place))} if v < simulation.sim.n else {}
 
-        changes = []
-        self.replays.events_left = WORDING_EVENTS
-        # The replay begins late enough for half of its budget to reach the deciding moment.
-        around_s = in_periods(self.run, AROUND_S)
-        before_s = min(around_s, WORDING_EVENTS / 3 / max(1.0, self.run.events_per_s))
-        with suppress(TooLong, PluginError):
-            run = self.replays.before(max(0.0, t - before_s))
+        def watched(since: float) -> tuple[Run, list[Change]]:
+            """Return a replay just before a time, and the list of changes that grows while it advances."""
+            run = self.replays.before(max(0.0, since))
             changes = ChangeWatch(run, [v], read).changes[v]
             run.watch("none")
-            self.replays.advance(run, min(self.now, t + around_s))
-        since = max((c.t for c in changes if c.t < t or (c.t == t and c.command is not None)), default=None)
+            return run, changes
+
+        @cache
+        def earlier() -> list[Change]:
+            """Return the changes before `near`."""
+            found: list[Change] = []
+            self.replays.events_left = WORDING_EVENTS
+            with suppress(TooLong, PluginError):
+                if near > 0.0:
+                    run, found = watched(t - before_s)
+                    self.replays.advance(run, nextafter(near, 0.0))
+            return found
+
+        def was_right() -> bool:
+            """Return whether the value was right before the deciding moment."""
+            is_recent = any(c.before == right for c in changes if c.t <= t)
+            return is_recent or any(c.before == right for c in earlier())
+
         right = {0: as_text(restored.source.value(v, place))}
+        changes: list[Change] = []
+        self.replays.events_left = WORDING_EVENTS
+        # The replays begin late enough for half of their budget to reach the deciding moment.
+        around_s = in_periods(self.run, AROUND_S)
+        before_s = min(around_s, WORDING_EVENTS / 3 / max(1.0, self.run.events_per_s))
+        near, end, last_event = t - STEP * before_s, min(self.now, t + around_s), inf
+        with suppress(TooLong, PluginError):
+            run, changes = watched(near)
+            while run.now < end and run.events < last_event:
+                self.replays.advance(run, min(end, run.now + STEP * around_s))
+                if replaced := [c.after for c in changes if c.t > t]:
+                    last_event = 0 if right in replaced else min(last_event, run.events + LEARNING_EVENTS)
+        before = [c for c in changes if c.t < t or (c.t == t and c.command is not None)] or earlier()
         later = [c for c in changes if c.t > t]
         learnt = next((c for c in later if c.after == right), None)
         until = next((c.t for c in [*filter(None, [learnt]), *later]), None)
-        return Period(since, until, any(c.before == right for c in changes if c.t <= t), learnt is not None)
+        return Period(before[-1].t if before else None, until, was_right, learnt is not None)
 
     def belief_steps(self, told: Told, period: Period, event: Event | None) -> list[WhyStep]:
         """Return the steps from the moment at which a node's value goes wrong until the node learns better.

@@ -10,6 +10,7 @@ import pytest
 from engine.core.profile import Family
 from engine.registry import profile_of, protocol, register
 from engine.run.why import cause as cause_module
+from engine.run.why import references, told
 from engine.run.why.answer import why
 from engine.run.why.json_data import as_json_data
 from tests.engine.run.why import why_study
@@ -185,3 +186,21 @@ def test_a_loss_elsewhere_mentions_the_copy_that_the_subscriber_rejected():
     cause = cause_of(run, run.network.ids.index("J"))
     assert cause["link"] == ["G", "F"]
     assert cause["steps"][-1]["text"].endswith("G also sent it to J. J did not accept G as a neighbour.")
+
+
+@pytest.mark.parametrize("step", [1e-3, 1.0])
+def test_the_period_of_a_wrong_value_does_not_depend_on_the_steps_of_its_replays(step, monkeypatch):
+    run = case("wrong-node", 35.0)
+    expected = cause_of(run, run.network.index("b"))
+    assert None not in (expected["belief"]["since"], expected["belief"]["until"])
+    monkeypatch.setattr(told, "STEP", step)
+    assert cause_of(run, run.network.index("b")) == expected
+
+
+@pytest.mark.parametrize(("events", "is_early"), [(1, False), (3_000, True)])
+def test_a_run_that_is_still_healing_supplies_the_values_only_if_it_delivers(events, is_early, monkeypatch):
+    monkeypatch.setattr(references, "EARLY_EVENTS", events)
+    run = case("wrong-node", 35.0)
+    cause = cause_of(run, run.network.index("b"))
+    assert cause["confirmed"]
+    assert ("the run 60 s later" not in cause["note"]) == is_early, cause["note"]
