@@ -9,7 +9,8 @@ A computation needs no code for this queue, because every run calls the queue be
 have used up their share of the processor. A computation that nobody waits for any more ends there.
 
 Watchers who ask the same question share one computation. Each of them waits for a turn, the first turn starts the
-computation, and it continues until the last of them has left. The owner never waits for a watcher's computation.
+computation, and it continues until the last of them has left. The owner never waits for a watcher's turn, but takes
+over such a computation if it has started: it then runs at the owner's priority for as long as the owner waits.
 
 The queue refuses a question that cannot be answered within `Settings.answer_s`, without waiting for its thread. A late
 question never ends a session process. Only a thread that never reaches the next slice counts as hanging.
@@ -38,8 +39,11 @@ START, FINISH = 1 / 4, 5 / 6
 """The fractions of `Settings.answer_s` within which a question must get its turn, and must be answered."""
 TOO_EXPENSIVE = 1 / 3
 """A late question that has held its lane for this fraction of `Settings.answer_s` would be late again."""
-SHARE = 0.5
-"""The share of a processor that the questions of all watchers may use while the owner needs the processor."""
+SHARE, MOST_SHARE = 0.5, 0.75
+"""The share of a processor that the questions of all watchers may use while the owner needs the processor.
+
+Visitors who wait for the same computation combine their shares, up to `MOST_SHARE`, however many they are.
+"""
 BURST_S = 2.0
 """An unused share is saved up for this long."""
 CHECK_S = 0.02
@@ -113,6 +117,11 @@ class _Computation:
         """Whether this task has got the first turn."""
         return self.task.done() and not self.task.cancelled() and self.task.result() is task
 
+    def share(self) -> float:
+        """Return the share of a processor that the askers have together. Several requests of one visitor count once."""
+        visitors = {asker.visitor for asker in self.askers.copy()}
+        return min(MOST_SHARE, SHARE * max(1, len(visitors)))
+
 
 class QuestionQueue:
     """The queue of one process. `is_running` says whether a session is simulating, and is called in any thread."""
@@ -137,13 +146,15 @@ class QuestionQueue:
         if (answer := known()) is not None:
             return answer
         asker = current_asker()
-        key = object() if key is None or asker.is_owner else key
+        takes_over = asker.is_owner and key in self._shared and self._shared[key].task.done()
+        key = object() if key is None or (asker.is_owner and not takes_over) else key
         computation = self._shared.setdefault(key, _Computation(work, asker.is_owner))
         if not computation.task.done():
             computation.work = work
         computation.askers.append(asker)
         try:
-            result: T = await self._while_wanted(asker, self._join(asker, computation), known)
+            wait = self._take_over if takes_over else self._join
+            result: T = await self._while_wanted(asker, wait(asker, computation), known)
             return result
         finally:
             computation.askers.remove(asker)
@@ -233,6 +244,25 @@ class QuestionQueue:
                 raise busy() from None
             yield
 
+    @asynccontextmanager
+    async def _turn_to_compute(self, asker: Asker) -> AsyncIterator[None]:
+        """Hold the lane of the owner's or the watchers' computations. Watchers pause as soon as the owner waits for it."""
+        self._of_owner += asker.is_owner
+        try:
+            async with self._turn(asker, asker.is_owner):
+                yield
+        finally:
+            self._of_owner -= asker.is_owner
+
+    async def _take_over(self, owner: Asker, computation: _Computation) -> Any:
+        """Return the result of the watchers' running computation, which uses the owner's turn while the owner waits."""
+        async with self._turn_to_compute(owner):
+            computation.is_for_owner = True
+            try:
+                return await self._join(owner, computation)
+            finally:
+                computation.is_for_owner = False
+
     async def _join(self, asker: Asker, computation: _Computation) -> Any:
         """Return the result of a computation, which starts at this asker's turn unless another asker's turn is earlier."""
         if not computation.task.done():
@@ -252,23 +282,19 @@ class QuestionQueue:
         """Work in a worker thread when it is the asker's turn. If cancelled, hold the lane until the thread ends."""
         # A paused computation of a watcher must not hold one of the threads with which the owner seeks.
         in_thread = self._load.build if asker.is_owner else asyncio.to_thread
-        self._of_owner += asker.is_owner
-        try:
-            async with self._turn(asker, asker.is_owner):
-                if computation.task.done():
-                    return None
-                task = asyncio.current_task()
-                assert task is not None
-                computation.task.set_result(task)
-                thread = self._spawn(in_thread(lambda: self._work(computation)))
-                try:
-                    await self._hold(computation, thread, asker.answer_s)
-                except asyncio.CancelledError:
-                    await self._drop(computation, thread, asker.answer_s)
-                    raise
-                return thread.result()
-        finally:
-            self._of_owner -= asker.is_owner
+        async with self._turn_to_compute(asker):
+            if computation.task.done():
+                return None
+            task = asyncio.current_task()
+            assert task is not None
+            computation.task.set_result(task)
+            thread = self._spawn(in_thread(lambda: self._work(computation)))
+            try:
+                await self._hold(computation, thread, asker.answer_s)
+            except asyncio.CancelledError:
+                await self._drop(computation, thread, asker.answer_s)
+                raise
+            return thread.result()
 
     async def _hold(self, computation: _Computation, thread: asyncio.Task[Any], answer_s: float) -> None:
         """Wait for the thread, and count `Asker.held_s` in ticks, so that a suspension of the process is left out."""
@@ -306,20 +332,21 @@ class QuestionQueue:
 
     def _check(self, computation: _Computation) -> None:
         """Block while the computation must give way. Raises _Dropped."""
-        is_for_owner = computation.is_for_owner
         if time.monotonic() >= computation.next_check:
             before, computation.charged_until = computation.charged_until, cpu_time()
-            self._charge(is_for_owner, computation.charged_until - before)
-            while not (is_for_owner or computation.is_dropped) and (self._of_owner or self._debt_s()):
+            self._charge(computation.is_for_owner, computation.charged_until - before, computation.share())
+            while not (computation.is_for_owner or computation.is_dropped) and (
+                self._of_owner or self._debt_s()
+            ):
                 time.sleep(CHECK_S)
             computation.next_check = time.monotonic() + CHECK_S
         if computation.is_dropped:
             raise _Dropped
 
-    def _charge(self, is_for_owner: bool, cpu_s: float) -> None:
+    def _charge(self, is_for_owner: bool, cpu_s: float, share: float = SHARE) -> None:
         """Count a watcher's CPU time against the watchers' share if the owner needs the processor."""
         if not is_for_owner and (self._of_owner or self._is_running()):
-            self._earned_at = max(self._earned_at, time.monotonic() - BURST_S) + cpu_s / SHARE
+            self._earned_at = max(self._earned_at, time.monotonic() - BURST_S) + cpu_s / share
 
     def _debt_s(self) -> float:
         """Return how long the watchers must wait until they are within their share again."""

@@ -2,7 +2,9 @@
 
 import asyncio
 import threading
+import time
 from itertools import pairwise
+from math import inf
 from types import SimpleNamespace
 
 import pytest
@@ -57,7 +59,7 @@ async def until(condition):
 @pytest.fixture
 def pauses(monkeypatch):
     """Provide a list that grows while a worker thread gives way."""
-    pauses, time = [], question_queue.time
+    pauses = []
     counting = SimpleNamespace(monotonic=time.monotonic, sleep=lambda s: pauses.append(time.sleep(s)))
     monkeypatch.setattr(question_queue, "time", counting)
     monkeypatch.setattr(question_queue, "CHECK_S", 0.001)
@@ -127,7 +129,6 @@ def test_thirty_watchers_share_a_computation_until_the_last_of_them_has_left():
         questions = [ask(queue, work, askers[0][0], key="miss")]
         await until(lambda: work.slices)
         questions += [ask(queue, pytest.fail, asker, key="miss") for asker, _ in askers[1:]]
-        assert await ask(queue, lambda: "own", Asker(is_owner=True), key="miss") == "own"
         askers[0][1]()
         await asyncio.wait([questions[0]])
         goal = work.slices + 5
@@ -146,6 +147,57 @@ def test_thirty_watchers_share_a_computation_until_the_last_of_them_has_left():
         assert not queue._shared
 
     asyncio.run(story())
+
+
+def test_the_owner_takes_over_a_running_computation_and_leaves_it_to_the_watchers(pauses):
+    async def story():
+        queue, work = QuestionQueue(Load()), Endless()
+        watcher = ask(queue, work, Asker(), key="miss")
+        waiting = ask(queue, lambda: "theirs", Asker(), key="other")
+        await until(lambda: work.slices)
+        assert await ask(queue, lambda: "own", Asker(is_owner=True), key="other") == "own"
+
+        queue._earned_at = inf  # the watchers have used up their share
+        pauses.clear()
+        await until(lambda: pauses)
+        (owner, leave), goal = leaving(is_owner=True), work.slices + 20
+        first = ask(queue, pytest.fail, owner, key="miss")
+        await until(lambda: work.slices > goal)
+        leave()
+        await asyncio.gather(first, return_exceptions=True)
+        pauses.clear()
+        await until(lambda: pauses)
+        assert await ask(queue, lambda: "own", Asker(is_owner=True)) == "own"
+
+        goal = work.slices + 20
+        second = ask(queue, pytest.fail, Asker(is_owner=True), key="miss")
+        await until(lambda: work.slices > goal)
+        queue._earned_at = -inf
+        work.finish.set()
+        assert await asyncio.gather(watcher, second, waiting) == ["finished", "finished", "theirs"]
+
+    asyncio.run(story())
+
+
+@pytest.mark.parametrize(("visitors", "share"), [(1, 0.5), (30, 0.75)])
+def test_thirty_requests_get_a_larger_but_limited_share_only_if_their_visitors_differ(
+    visitors, share, monkeypatch
+):
+    cpu_s = iter(range(0, 10**9, 1_000))
+    monkeypatch.setattr(question_queue, "cpu_time", lambda: next(cpu_s))
+    monkeypatch.setattr(question_queue, "time", SimpleNamespace(monotonic=lambda: 0.0, sleep=time.sleep))
+
+    async def story():
+        queue = QuestionQueue(Load(), lambda: True)
+        questions = [ask(queue, Endless(), Asker(visitor=k % visitors), key="miss") for k in range(30)]
+        await until(queue._debt_s)
+        debt_s = queue._debt_s()
+        for question in questions:
+            question.cancel()
+        await asyncio.gather(*questions, return_exceptions=True)
+        return debt_s
+
+    assert asyncio.run(story()) == pytest.approx(1_000 / share - question_queue.BURST_S)
 
 
 def test_a_shared_question_does_not_wait_behind_the_other_questions_of_its_first_asker():
