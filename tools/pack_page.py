@@ -189,7 +189,7 @@ def _prepare() -> None:
     """Simulate the two examples of the introduction up to the times at which their sessions begin, and save them."""
     with TemporaryDirectory() as folder:
         prepared = Prepared(Path(folder), 0)
-        for name in examples.ORDER[:2]:
+        for name in examples.INTRODUCTION:
             scenario = load_scenario(examples.scenario(name))
             build = partial(size_limits.build, scenario, Settings.from_env({}))
             prepared.example(name, examples.from_s(name), build)

@@ -17,9 +17,10 @@ from backend.settings import ROOT, built
 from engine.documents.wording import one_of
 
 FOLDER = Path(__file__).parent
+INTRODUCTION = ("psvr-ring", "first-visit")
+"""The examples that a first visit shows. They are simulated ahead, so that no visitor waits for them."""
 ORDER = (
-    "psvr-ring",
-    "first-visit",
+    *INTRODUCTION,
     "psvr-fig5",
     "psvr-fig4",
     "psvr-mesh",

@@ -6,7 +6,9 @@ second. One thread writes in the order of the calls, so that an older state neve
 
 import asyncio
 import logging
+import marshal
 import sqlite3
+import zlib
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -91,7 +93,10 @@ class Record:
         packed_snapshot = None
         if snapshot and not replaying and run.engine == "interpreted":
             with suppress(ProtocolBug, PluginError):  # a node's object may hold what cannot be saved
-                packed_snapshot = pack(run.snapshot())
+                state = run.snapshot()
+                if (earlier := main.earlier(run)) and not run.is_large:
+                    state["earlier"] = marshal.loads(zlib.decompress(earlier))
+                packed_snapshot = pack(state)
         return Parked(
             id=main.id,
             token=self.token,

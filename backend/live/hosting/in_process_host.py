@@ -7,7 +7,6 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import TypeVar
 
-from backend import examples
 from backend.errors import Refusal
 from backend.live.hosting import session_copies
 from backend.live.hosting.session_builder import SessionBuilder
@@ -25,7 +24,7 @@ from backend.settings import Settings
 from backend.storage.store import Parked, Store
 from backend.system import awake
 from engine.core.errors import ScenarioError
-from engine.scenario.scenario import Scenario, load_scenario
+from engine.scenario.scenario import Scenario
 
 T = TypeVar("T")
 
@@ -50,12 +49,10 @@ class Sessions(SessionHost[Session]):
         self._testbed: str | None = None  # the id of the testbed's session, if there is one
 
     def start(self, prune: bool = True) -> None:
-        """Start the housekeeping task, and with `compile_ahead` also cache the default example in the background."""
+        """Start the housekeeping task, and with `compile_ahead` also cache the introduction in the background."""
         super().start(prune)
         if self.settings.compile_ahead:  # so that the first visitor need not wait
-            first = examples.ORDER[0]
-            scenario, start = load_scenario(examples.scenario(first)), Start(goal=examples.from_s(first))
-            self._preparing = asyncio.create_task(self.builder.begin(scenario, start, first))
+            self._preparing = asyncio.create_task(self.builder.prepare_introduction())
 
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}

@@ -5,16 +5,20 @@ Building a run takes seconds for a big network, so that happens in worker thread
 
 import asyncio
 import logging
+import marshal
+import zlib
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
+from backend import examples
 from backend.live.autosave import changed_program
 from backend.live.playback.clock import Load
 from backend.live.running.session import Session
+from backend.live.timeline.history import Curves
 from backend.live.timeline.session_start import ExpectedDigest, Start, from_stored, usual_speed
-from backend.live.timeline.snapshot_cache import EarlierState, Prepared, key_of
+from backend.live.timeline.snapshot_cache import Prepared, PreparedRun, key_of
 from backend.live.tracks import size_limits
 from backend.settings import Settings
 from backend.storage.store import Parked, unpack
@@ -45,7 +49,15 @@ class SessionBuilder:
         """Build a session with a new run, without starting it. Raises ScenarioError."""
         if start.speed == Start.speed:
             start = replace(start, speed=usual_speed(scenario))
-        run, start, key, earlier = await self.begin(scenario, start, example)
+        key, cached = await self._shared(scenario, start.goal if example is None else None)
+        if cached is not None:
+            run, curves = await self.load.build(cached.resume)
+            start = replace(start, curves=curves)
+        elif example is not None and start.goal:
+            run, curves = await self._example(example, scenario, start.goal)
+            start = replace(start, goal=None, curves=curves)
+        else:
+            run = await self.load.build(partial(size_limits.build, scenario, self.settings))
         if start.final_digest is not None:
             start = replace(
                 start, expected_digest=ExpectedDigest(start.final_digest, run.scenario.duration_s)
@@ -59,42 +71,33 @@ class SessionBuilder:
             self.load,
             self.clock,
             prepared=self.prepared,
-            replay_key=key,
+            replay_key=None if cached else key,
         )
-        session.main.add_earlier(earlier)
+        await session.main.add_earlier(cached and cached.earlier)
         return session
 
-    async def begin(
-        self, scenario: Scenario, start: Start, example: str | None
-    ) -> tuple[Run, Start, str | None, EarlierState | None]:
-        """Build the run of a new session, from a cached snapshot of its starting moment if possible.
+    async def prepare_introduction(self) -> None:
+        """Cache the examples of the introduction at the times at which their sessions begin."""
+        for name in examples.INTRODUCTION:
+            await self._example(name, load_scenario(examples.scenario(name)), examples.from_s(name))
 
-        Return the run, the adjusted `Start`, the cache key under which to store the replay's result or None, and the
-        cached run's earlier snapshot or None.
-        """
+    async def _example(self, name: str, scenario: Scenario, t: float) -> tuple[Run, Curves]:
+        """Return a run of an example at time t, and its curves. Only the first call simulates it."""
         build = partial(size_limits.build, scenario, self.settings)
-        # `goal` is the virtual time at which the session begins. A session that begins at time 0 needs no snapshot.
-        if not start.goal:
-            return await self.load.build(build), start, None, None
-        if example is not None:
-            prepare = partial(self.prepared.example, example, start.goal, build)
-            run, curves = await self.load.build(prepare)
-            return run, replace(start, goal=None, curves=curves), None, None
-        if (
-            not self.prepared.most_bytes
-        ):  # nothing is kept, so waiting for another session's replay is of no use
-            return await self.load.build(build), start, None, None
-        # A shared run resumes from the cache if it is there. Otherwise the session replays it, and caches the result.
-        key = await self.load.build(partial(key_of, scenario, start.goal))
-        if (cached := self.prepared.shared(key)) is None:
-            return await self.load.build(build), start, key, None
-        run, curves = await self.load.build(cached.resume)
-        return run, replace(start, curves=curves), None, cached.earlier
+        return await self.load.build(partial(self.prepared.example, name, t, build))
+
+    async def _shared(self, scenario: Scenario, t: float | None) -> tuple[str | None, PreparedRun | None]:
+        """Return the cache key of a run that begins at time t, and the cached run if a session has replayed it."""
+        # Time 0 needs no snapshot. If nothing is kept, waiting for another session's replay is of no use.
+        if not (t and self.prepared.most_bytes):
+            return None, None
+        key = await self.load.build(partial(key_of, scenario, t))
+        return key, self.prepared.shared(key)
 
     async def revive(self, parked: Parked) -> Session:
         """Rebuild a parked session from its snapshot, or else set it up to replay to its stored time."""
         start = from_stored(parked.extra)
-        run = await self._resume(parked)
+        run, earlier = await self._resume(parked) or (None, None)
         replayed = run is None
         if run is None:
             run = await self.load.build(
@@ -112,10 +115,11 @@ class SessionBuilder:
         session = Session(parked.id, parked.token, run, self.settings, start, self.load, self.clock)
         # After a crash, viewers are told the time to which the run was set back.
         session.set_back = parked.t if parked.interrupted else None
+        await session.main.add_earlier(earlier)
         return session
 
-    async def _resume(self, parked: Parked) -> Run | None:
-        """Return the run from the stored snapshot, or None if that is missing, unusable or of another moment."""
+    async def _resume(self, parked: Parked) -> tuple[Run, bytes | None] | None:
+        """Return the stored run and its `Track.earlier`, or None if it is missing, unusable or of another moment."""
         packed = parked.snapshot
         if packed is None:
             return None
@@ -123,6 +127,7 @@ class SessionBuilder:
             snapshot = await asyncio.to_thread(unpack, packed)
             if not Run.can_resume(snapshot):
                 return None
+            earlier = snapshot.pop("earlier", None)
             run = await self.load.build(lambda: Run.resume(snapshot, trace="none"))
         except Exception:  # a damaged file can be damaged in any way; the document is still there
             log.warning(
@@ -134,4 +139,4 @@ class SessionBuilder:
         if run.digest != parked.digest or run.now != parked.t:
             log.warning("the snapshot of session %s is of another moment: it will be replayed", parked.id)
             return None
-        return run
+        return run, earlier and await asyncio.to_thread(lambda: zlib.compress(marshal.dumps(earlier), 1))

@@ -36,8 +36,6 @@ EVENTS_AT_ONCE = 50_000
 CHECKSUM_BYTES = 4
 OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
 """Only files with such names are ever deleted."""
-type EarlierState = tuple[float, int, int, bytes]
-"""The `t`, `events`, `given` and `data` of the `Snapshot` from which the story of an unsubscription is replayed."""
 
 
 @dataclass(frozen=True)
@@ -46,7 +44,8 @@ class PreparedRun:
 
     data: bytes
     curves: Curves
-    earlier: EarlierState | None = None
+    earlier: bytes | None = None
+    """The result of `Track.earlier` at that moment."""
 
     def resume(self, scenario: Scenario | None = None) -> tuple[Run, Curves]:
         """Return a new run from the snapshot, and a copy of the curves. Call this in a worker thread.

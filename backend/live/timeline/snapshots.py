@@ -174,7 +174,11 @@ class Snapshots:
         # A long replay may be faster on the compiled engine, even though that starts from time 0.
         if run := self.compiled(scenario, 0.0 if snapshot is None else snapshot.t, t):
             return run
-        saved = None if snapshot is None else zlib.decompress(snapshot.data)
+        return self.resumed(scenario, snapshot and snapshot.data, judged=judged)
+
+    def resumed(self, scenario: Scenario, data: bytes | None, *, judged: bool = True) -> Run:
+        """Return a run from the `data` of a snapshot, or from the start. For worker threads. Raises ScenarioError."""
+        saved = None if data is None else zlib.decompress(data)
         judged |= self.engine == "compiled"  # it may leave a snapshot
         return Run(
             scenario,

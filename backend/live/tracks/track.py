@@ -20,8 +20,8 @@ from backend.live.streaming.viewer import Viewer
 from backend.live.timeline import stored_branches
 from backend.live.timeline.branches import Branch, Branches
 from backend.live.timeline.session_start import Start
-from backend.live.timeline.snapshot_cache import EarlierState, Prepared, PreparedRun, key_of
-from backend.live.timeline.snapshots import LAST_S, Snapshot, Snapshots, is_fast_forwarding
+from backend.live.timeline.snapshot_cache import Prepared, PreparedRun, key_of
+from backend.live.timeline.snapshots import LAST_S, SHORT_EVENTS, Snapshots, is_fast_forwarding
 from backend.live.tracks.document_size import DocumentSize
 from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
@@ -221,24 +221,27 @@ class Track:
         cached, scenario = self.shared.prepared.shared(key), self.present.scenario
         if cached is not None:
             run, self.branches.current.curves = await self.shared.load.build(lambda: cached.resume(scenario))
-            self.add_earlier(cached.earlier)
+            await self.add_earlier(cached.earlier)
             self.broadcast.replace_run(run)
         return cached is not None
 
-    def add_earlier(self, earlier: EarlierState | None) -> None:
-        """Add the earlier snapshot that has come with a cached run, if there is one."""
-        if earlier is not None:
-            (t, events, given, data), run = earlier, self.present
-            self.snapshots.insert(Snapshot(t, events, given, run.scenario.events, data), len(run.network.ids))
+    def earlier(self, run: Run) -> bytes | None:
+        """Return the data of the snapshot from which the run's recent unsubscription is replayed, if there is one."""
+        departure = latest_departure(run)
+        before = departure and self.snapshots.nearest(run.scenario, nextafter(departure.t, -inf))
+        return before.data if before and run.events - before.events <= SHORT_EVENTS else None
+
+    async def add_earlier(self, data: bytes | None) -> None:
+        """Add the snapshot that `earlier` has returned for the run from which this track continues."""
+        if data is not None:
+            snapshots, scenario = self.snapshots, self.present.scenario
+            await self.shared.load.build(lambda: snapshots.add(snapshots.resumed(scenario, data)))
 
     def keep(self, key: str) -> None:
         """Store a snapshot of the moment shown in the server's cache, for other sessions that begin there."""
         if self.shared.prepared.most_bytes and (snapshot := self.snapshots.add(self.run)) is not None:
             curves = self.branches.current.curves.until(self.run.now)
-            departure = latest_departure(self.run)
-            before = departure and self.snapshots.nearest(self.run.scenario, nextafter(departure.t, -inf))
-            earlier = (before.t, before.events, before.given, before.data) if before else None
-            self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves, earlier))
+            self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves, self.earlier(self.run)))
 
     def finished_run(self, present: bool = False) -> Run:
         """Return the run shown or the present run, at the end of its instant. Raises the error that has stopped it.

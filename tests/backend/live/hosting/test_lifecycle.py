@@ -175,10 +175,11 @@ def test_a_server_that_starts_deletes_old_sessions(tmp_path, processes):
 
 
 @pytest.mark.slow
-def test_the_first_example_is_cached_when_the_server_starts(own_server, monkeypatch):
+def test_the_introduction_is_cached_when_the_server_starts(own_server, monkeypatch):
     monkeypatch.setattr(Precompiler, "start", lambda self: None)
     prepared = own_server(compile_ahead=True).server.state.sessions.prepared
-    wait_for(prepared._file("example", "psvr-ring").exists, "the prepared run", 120)
+    for name in ("psvr-ring", "first-visit"):
+        wait_for(prepared._file("example", name).exists, f"the prepared run of {name}", 120)
 
 
 def test_a_full_server_moves_the_longest_unwatched_session_to_disk(

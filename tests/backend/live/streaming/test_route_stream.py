@@ -1,5 +1,6 @@
 """Tests that routing entries are recorded for, and sent to, only the viewers who want them."""
 
+import asyncio
 from types import SimpleNamespace
 
 import pytest
@@ -101,7 +102,7 @@ def test_an_unsubscription_is_described_alike_after_opening_rewinding_and_undoin
 
 
 @pytest.mark.slow
-def test_an_unsubscription_is_described_alike_after_a_fast_forward_and_for_the_next_visitor(server):
+def test_an_unsubscription_is_described_alike_after_a_fast_forward_by_a_link_and_from_disk(own_server):
     events = [
         *({"t": 20, "do": "subscribe", "node": node, "channel": "news"} for node in ("n2", "n10", "n16")),
         {"t": 2_996, "do": "unsubscribe", "node": "n10", "channel": "news"},
@@ -116,10 +117,16 @@ def test_an_unsubscription_is_described_alike_after_a_fast_forward_and_for_the_n
     expected = facts.described().unsubscription
     assert expected["old"]["wasted"] > 0
 
-    body = {"scenario": document, "play": False, "from_s": 3_000}
-    for _ in range(2):  # the second session opens a link, and begins from a cached snapshot
-        session = server.create(body)
+    def check(session):
         with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False) as viewer:
             viewer.send(type="hello", v=1, air=True, token=session["token"])
             viewer.until(lambda m: kind(m) == "routes" and m["unsubscription"] == expected)
-            body = {"link": server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]}
+
+    server, body = own_server(), {"scenario": document, "play": False, "from_s": 3_000}
+    for _ in range(2):  # the second session opens a link, and begins from a cached snapshot
+        check(session := server.create(body))
+        body = {"link": server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]}
+    for _ in range(2):
+        loop = server.sessions.live[session["id"]].task.get_loop()
+        asyncio.run_coroutine_threadsafe(server.sessions.park(session["id"]), loop).result()
+        check(session)
