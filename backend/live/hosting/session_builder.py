@@ -73,7 +73,7 @@ class SessionBuilder:
             prepared=self.prepared,
             replay_key=None if cached else key,
         )
-        await session.main.add_earlier(cached and cached.earlier)
+        await session.main.add_earlier(cached.earlier if cached else None)
         return session
 
     async def prepare_introduction(self) -> None:

@@ -174,7 +174,7 @@ class Snapshots:
         # A long replay may be faster on the compiled engine, even though that starts from time 0.
         if run := self.compiled(scenario, 0.0 if snapshot is None else snapshot.t, t):
             return run
-        return self.resumed(scenario, snapshot and snapshot.data, judged=judged)
+        return self.resumed(scenario, snapshot.data if snapshot else None, judged=judged)
 
     def resumed(self, scenario: Scenario, data: bytes | None, *, judged: bool = True) -> Run:
         """Return a run from the `data` of a snapshot, or from the start. For worker threads. Raises ScenarioError."""
