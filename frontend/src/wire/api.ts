@@ -326,8 +326,8 @@ export const api = {
     })
   },
   /** With `present`, the link leads to the present of a session, even while it shows its past. */
-  link: (id: string, { present, signal }: { present?: boolean; signal?: AbortSignal } = {}) =>
-    json<SharedLink>(`/api/sessions/${part(id)}/link${present ? '?present=true' : ''}`, { signal }),
+  link: (id: string, { present, ...options }: RequestInit & { present?: boolean } = {}) =>
+    json<SharedLink>(`/api/sessions/${part(id)}/link${present ? '?present=true' : ''}`, options),
   comparison: (id: string, accounts = false) =>
     json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison${accounts ? '?accounts=true' : ''}`),
   optimum: (id: string, publication: number, signal: AbortSignal) =>
