@@ -65,6 +65,9 @@
     },
     get hint() {
       const leftOut = spread && leftOutText(spread.of)
+      // The introduction has no legend, and its caption says what an arc is.
+      if (introduction.chapter)
+        return `Solid: the copy’s jump. Faint: the rest of its part. Grey: no copy is needed. ${ask}`
       return `Each arc is one copy, which must serve the ring up to the end point that it carries. ${leftOut || `Later hops lie farther out. ${ask}`}`
     },
     get brief() {

@@ -96,6 +96,9 @@ function lanesOf(
   return { copies: lanes.slice(0, copies.length), gaps: lanes.slice(copies.length) }
 }
 
+/** Lanes that are closer together have no room for words, px. */
+const LETTERED_PITCH = 12
+
 /** Returns how many copies, ends and gaps have happened by `now`. The arcs change only if this number changes. */
 export function happenedBy({ copies, ends, gaps }: Intervals, now: number): number {
   let count = 0
@@ -110,7 +113,9 @@ export function spreadAt(of: Intervals, now: number, width: number): Spread {
   const countOf = ({ copies, gaps }: ReturnType<typeof lanesOf>): number =>
     Math.max(0, ...copies, ...gaps) + 1
   const byHop = lanesOf(of, false)
-  const lanes = width / countOf(byHop) < NARROWEST ? lanesOf(of, true) : byHop
+  const bySplit = lanesOf(of, true)
+  const [pitch, widest] = [width / countOf(byHop), width / countOf(bySplit)]
+  const lanes = pitch < NARROWEST || (pitch < LETTERED_PITCH && widest >= LETTERED_PITCH) ? bySplit : byHop
   const ends = of.ends.filter(hasHappened)
   const fates = new Map(ends.map(({ index, fate }) => [index, fate]))
   const duplicates = ends.filter(({ fate }) => fate === 'duplicate')

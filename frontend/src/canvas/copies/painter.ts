@@ -5,7 +5,7 @@ import { along, type Curve } from '../overlay/curve'
 import type { Scene } from '../overlay/drawing'
 import { circle, fill, line, setFont, stroke, strokeCurves } from '../pen'
 import { mix, type Theme } from '../theme'
-import { isCopy, isOn, type Arc, type CopyArc, type GapArc, type Spread } from './arcs'
+import { isCopy, isOn, parentOf, type Arc, type CopyArc, type GapArc, type Spread } from './arcs'
 import { gapLabels, jumpLabels, restLabels } from './words'
 
 export interface Painting {
@@ -73,6 +73,8 @@ function paintJump(ctx: CanvasRenderingContext2D, painting: Painting, arc: CopyA
   const texts = jumpLabels(painting.scene.world.names, arc)
   const onDark = isAmber && !dark ? color.ink : dark ? color.paper : color.panel
   writeAlong(ctx, lane, start, covered, { texts, color: onDark, weight: 650, sans })
+  // An arc that continues this arc in its lane writes its own words there.
+  if (painting.spread.arcs.some((next) => parentOf(next) === arc.index && next.lane === arc.lane)) return
   writeAlong(ctx, lane, start + jump, span - jump, {
     texts: restLabels(copy),
     color: mix(isAmber ? color['wrong-ink'] : color.pub, color.ink, 0.45),

@@ -120,6 +120,11 @@ function divisionText({ of, arcs }: Spread, names: Names, parent: number): strin
     revisitsNodes(of)
   )
     return [`${who} sends ${copies(sent.length)}.`]
+  const all = arcs.filter(isCopy).length
+  if (parent < 0 && all > sent.length)
+    return [
+      `${who} divides the ring at its own positions, and sends ${count(sent.length)} of the ${copies(all)}, one per interval with a subscriber.`,
+    ]
   const divided = parent < 0 ? 'the ring' : 'the rest'
   return [
     `${who} divides ${divided} at its own positions, and sends one copy into each interval with a subscriber: ${copies(sent.length)}.`,
