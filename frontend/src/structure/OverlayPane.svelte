@@ -81,7 +81,8 @@
   const hint = $derived.by(() => {
     if (band && !ui.parts) return band.hint
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
-    if (ui.parts) return ''
+    // The caption of the unfolding already describes the walk.
+    if (ui.parts || introduction.chapter === 'tree' || introduction.chapter === 'ring') return ''
     if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
     if (banded && size && hidesArcs(shown))
       return `p0, p1, … are positions. ${media.touch ? 'Tap beside' : 'Point at'} the ring to see copies.`

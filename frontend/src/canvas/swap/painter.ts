@@ -23,12 +23,14 @@ import { morphRings } from './rings'
 
 /** The height of the caption's strip, px. Smaller pictures have no caption. */
 const STRIP = 34
+/** The caption has left at this progress, before the ring arrives at the top of the picture. */
+const CAPTION_ENDS = 0.79
 const CAPTIONED = { width: 340, height: 220 }
 /** The caption of each phase: a sentence, and a shorter sentence for narrow pictures. */
 const CAPTIONS = {
   walk: [
-    'A walk around the tree gives a node one position for each visit.',
-    'Each visit of a walk around the tree is a position.',
+    'The blue line walks around the tree, along both sides of each link.',
+    'The blue line walks around the tree.',
   ],
   open: [
     'The walk opens into a ring. Links outside the tree become shortcuts.',
@@ -219,6 +221,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   setFont(ctx, scene.theme, 550, 13 * scene.theme.scale)
   ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
   const numbered = scene.numbered && marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
+  const top = hasCaption(frame.map.size) && frame.t < CAPTION_ENDS ? STRIP * scene.theme.scale : -Infinity
   shape.seats.slice(0, numbered).forEach((seat, at) => {
     const { centre, start, length, band } = lapOf(drawing.laps, at)!
     if (!seat || length < 2) return
@@ -228,7 +231,10 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
     const dy = mix(seat.y - shape.map.y[seat.node]!, side * (seat.y - centre.y), clamp(4 * shape.opened))
     const out = (marks.halo * size + 9 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
     ctx.globalAlpha = shape.split[at]!
-    ctx.fillText(positionText(at - start), seat.x + dx * out, seat.y + dy * out)
+    // A number that would reach into the caption stands beside its position.
+    const aside = (dx < 0 ? -1 : 1) * (out * Math.hypot(dx, dy) + 6)
+    const [x, y] = seat.y + dy * out < top ? [aside, 0] : [dx * out, dy * out]
+    ctx.fillText(positionText(at - start), seat.x + x, seat.y + y)
   })
   ctx.globalAlpha = 1
 }
@@ -242,8 +248,7 @@ function paintCaption(ctx: CanvasRenderingContext2D, { map, scene, figure, t }: 
   const text = width > 560 * scale ? long : short
   setFont(ctx, scene.theme, 550, Math.min(15 * scale, width / 26))
   ctx.fillStyle = color['ink-2']
-  // The caption leaves before the ring arrives at the top of the picture.
-  ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), 0.79 - t) / 0.04)
+  ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), CAPTION_ENDS - t) / 0.04)
   ctx.fillText(text, width / 2, (STRIP * scale) / 2)
   ctx.globalAlpha = 1
 }
