@@ -373,8 +373,8 @@ export class OverlayView extends Picture<OverlayOptions> {
     const { paths, flights, sprites, moment, focus, theme } = this
     const underPointer = this.hovered && 'node' in this.hovered ? this.hovered.node : -1
     const { hops, taken, lines } = paintLive(ctx, figure, paths, focus, moment, this.drawnMarks, underPointer)
-    const { texts = [], shortcutWord } = figure.drawing
-    const written = texts.filter((box) => !figure.hasArcs || box !== shortcutWord)
+    const { texts = [], shortcutWords = [] } = figure.drawing
+    const written = texts.filter((box) => !figure.hasArcs || !shortcutWords.includes(box))
     taken.push(...(this.band.layer?.above?.(ctx, figure, [...taken, ...written], lines) ?? []))
     this.hops = hops
     if (!flights || !figure.ends) return

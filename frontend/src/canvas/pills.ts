@@ -51,7 +51,9 @@ export class Pills {
         const box = boxBeside(message, away, width, height)
         // Further out, a pill would seem to belong to another line, unless it adjoins the pill of a companion.
         const isAlone = !messages.some(
-          (other) => this.placed.has(other.slot) && Math.hypot(other.x - message.x, other.y - message.y) < 6,
+          (other) =>
+            this.placed.get(other.slot)?.row === Math.sign(row) &&
+            Math.hypot(other.x - message.x, other.y - message.y) < 6,
         )
         if ((Math.abs(row) > 1 && isAlone) || !isFree(box, bounds, boxes)) continue
         boxes.push(box)

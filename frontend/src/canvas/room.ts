@@ -168,31 +168,54 @@ export function isClear(box: Box, lines: readonly Curve[]): boolean {
   return lines.every((line) => points.every((point) => distanceToCurve(line, point) > least))
 }
 
-const WORD = 'shortcut'
 /** A picture with more shortcuts is too crowded for the word. */
 const MOST_SHORTCUTS = 12
+/** Up to so many shortcuts all get the word. Of more shortcuts, only one gets it. */
+const FEW_SHORTCUTS = 3
 
-/** Where the word "shortcut" can stand beside one of the shortcuts, clear of all `lines`; undefined: nowhere. */
-export function placeShortcutWord(
-  shortcuts: readonly Curve[],
+/** Where a word can stand beside the line `own`, so that it names no other line and continues no text; undefined: nowhere. */
+export function placeLinkWord(
+  word: string,
+  own: Curve,
   lines: readonly Curve[],
   font: number,
   bounds: Box,
   taken: readonly Box[],
 ): Box | undefined {
-  const width = 0.92 * emWidth(WORD) * font
-  for (const curve of shortcuts.length > MOST_SHORTCUTS ? [] : shortcuts)
-    for (const u of [0.3, 0.7, 0.5])
-      for (const gap of [-9, 9]) {
-        const box = boxBeside(along(curve, u), gap, width, font)
-        if (isFree(box, bounds, taken) && isClear(box, lines)) return box
-      }
+  const width = 0.92 * emWidth(word) * font
+  const middle = along(own, 0.5)
+  const others = lines.filter((line) => distanceToCurve(line, middle) > 1 || distanceToCurve(line, own.a) > 1)
+  for (const u of [0.5, 0.3, 0.7])
+    for (const gap of [-7, 7]) {
+      const box = boxBeside(along(own, u), gap, width, font)
+      const at = middleOf(box)
+      const isNamed = others.every((line) => distanceToCurve(line, at) > distanceToCurve(own, at) + 4)
+      if (isNamed && isFree(boxAround(at, width / 2 + 4, font), bounds, taken) && isClear(box, others))
+        return box
+    }
   return undefined
 }
 
-export function paintShortcutWord(ctx: CanvasRenderingContext2D, theme: Theme, box: Box): void {
+/** Returns the boxes for the word "shortcut". */
+export function placeShortcutWords(
+  shortcuts: readonly Curve[],
+  lines: readonly Curve[],
+  font: number,
+  bounds: Box,
+  taken: readonly Box[],
+): Box[] {
+  const boxes: Box[] = []
+  for (const curve of shortcuts.length > MOST_SHORTCUTS ? [] : shortcuts) {
+    const box = placeLinkWord('shortcut', curve, lines, font, bounds, [...taken, ...boxes])
+    if (box && shortcuts.length > FEW_SHORTCUTS) return [box]
+    if (box) boxes.push(box)
+  }
+  return boxes
+}
+
+export function paintLinkWord(ctx: CanvasRenderingContext2D, theme: Theme, word: string, box: Box): void {
   const { x, y } = middleOf(box)
   setFont(ctx, theme, 400, Math.round(box.bottom - box.top))
   ctx.fillStyle = theme.color['ink-3']
-  ctx.fillText(WORD, x, y)
+  ctx.fillText(word, x, y)
 }

@@ -23,7 +23,7 @@ import type { Scene, TintPainter } from './scene'
 import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails, type Copies } from './traffic'
 import { Walking } from './walking'
-import { nodeBoxes, paintActivities, paintLinkNotes, paintWords, shortcutWord } from './words'
+import { nodeBoxes, paintActivities, paintLinkNotes, paintWords, shortcutWords } from './words'
 import { paintWrongNodes } from './wrongNodes'
 
 const OVERSCAN = 64
@@ -89,7 +89,7 @@ export class Painter {
   readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
   /** Where the word "shortcut" stands. */
-  private word: Box | undefined
+  private words: Box[] = []
   private changed: number[] = []
   tint: TintPainter | null = null
   private shade: Shade | null = null
@@ -285,8 +285,8 @@ export class Painter {
     const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, hops, choosePlaces, notes)
     const taken = [...names, ...nodeBoxes(scene)]
     taken.push(...paintActivities(ctx, scene, focus, hops, taken))
-    if (changed) this.word = focus.notes?.length ? undefined : shortcutWord(scene, taken)
-    paintWords(ctx, m, messageSprites, this.word, taken)
+    if (changed) this.words = focus.notes?.length ? [] : shortcutWords(scene, taken)
+    paintWords(ctx, m, messageSprites, this.words, taken)
     messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)
   }
 

@@ -5,7 +5,7 @@ import { pillsBeside, type MessageSprites } from '../messageSprites'
 import { straight } from '../overlay/curve'
 import type { Hop } from '../paths'
 import { setFont } from '../pen'
-import { boundsOf, boxAround, distanceTo, paintShortcutWord, placeShortcutWord } from '../room'
+import { boundsOf, boxAround, distanceTo, paintLinkWord, placeShortcutWords } from '../room'
 import { writeLabel } from '../sketch/labels'
 import { LinkKind } from '../tree'
 import { drawnLink } from './links'
@@ -31,14 +31,13 @@ export function nodeBoxes({ sx, sy, r, font, look, camera }: Scene): Box[] {
   return boxes
 }
 
-/** Returns the box for the word "shortcut", if there is room. Only a network with a virtual ring has shortcuts. */
-export function shortcutWord(scene: Scene, taken: readonly Box[]): Box | undefined {
+/** Returns the boxes for the word "shortcut", if there is room. Only a network with a virtual ring has shortcuts. */
+export function shortcutWords(scene: Scene, taken: readonly Box[]): Box[] {
   const { world, state, kind, font, theme, walks } = scene
-  if (!font || walks || world.m > MOST_LINKS || !state.ringLength.some((length) => length > 1))
-    return undefined
+  if (!font || walks || world.m > MOST_LINKS || !state.ringLength.some((length) => length > 1)) return []
   const lines = Array.from(kind, (_, k) => drawnLink(scene, k).curve)
   const shortcuts = lines.filter((_, k) => kind[k] === LinkKind.shortcut)
-  return placeShortcutWord(
+  return placeShortcutWords(
     shortcuts,
     lines,
     captionSize(scene.r) * theme.scale,
@@ -111,19 +110,19 @@ export function paintActivities(
   return boxes
 }
 
-/** Writes the word "shortcut" into the box `word`, and the types of the messages beside them. */
+/** Writes the word "shortcut" into the boxes `words`, and the types of the messages beside them. */
 export function paintWords(
   ctx: CanvasRenderingContext2D,
   { scene, labelOf }: { scene: Scene; labelOf: (slot: number) => MessageKind | undefined },
   sprites: MessageSprites,
-  word: Box | undefined,
+  words: readonly Box[],
   taken: readonly Box[],
 ): void {
   const { theme, font, r } = scene
-  if (word) paintShortcutWord(ctx, theme, word)
+  for (const box of words) paintLinkWord(ctx, theme, 'shortcut', box)
   const room = {
     bounds: boundsOf(scene.camera, 2),
-    taken: word ? [...taken, word] : taken,
+    taken: [...taken, ...words],
     ...pillsBeside(font && r, theme),
   }
   sprites.label(ctx, theme, labelOf, font > 0, room)

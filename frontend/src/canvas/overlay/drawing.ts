@@ -88,8 +88,8 @@ export interface Drawing {
   laps?: readonly Lap[]
   /** Where the ground has texts, which other texts must not cover. */
   texts?: readonly Box[]
-  /** The box for the word "shortcut", which is left out while a route crosses it. */
-  shortcutWord?: Box | undefined
+  /** The boxes for the word "shortcut". Each is left out while a route or a failed link crosses it. */
+  shortcutWords?: Box[]
   /** The size of the structure in words. */
   size?: string
   /** A sentence that says why some running nodes stand aside. */

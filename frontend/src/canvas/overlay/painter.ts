@@ -6,15 +6,15 @@ import type { Focus } from '../map/names'
 import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
 import { strokeCurves } from '../pen'
-import { boxAround, isClear, paintShortcutWord } from '../room'
+import { boxAround, isClear, paintLinkWord, placeLinkWord } from '../room'
 import type { RingPosition, Sheet, Sketch } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
 import { along, straight, type Curve } from './curve'
-import { lapOf } from './drawing'
+import { lapOf, seatAfter } from './drawing'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
-import { paintRoute, routeAlong, routeOf, type Moment } from './traffic'
+import { paintRoute, routeAlong, routeOf, type Moment, type Route } from './traffic'
 
 /** Paints the background of a structure: its working and failed links, and a crowd of nodes that stand aside. */
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
@@ -74,16 +74,15 @@ export function paintLive(
       lines.push(line.curve)
     }
   }
-  // The word was placed without regard to loose links, so it could seem to name one of them.
-  const word = figure.loose.length || figure.hasArcs ? undefined : figure.drawing.shortcutWord
-  if (word && isClear(word, ofRoute)) paintShortcutWord(ctx, figure.scene.theme, word)
+  const failed = figure.failed.map((way) => figure.drawn(way))
+  const words = paintLinkWords(ctx, figure, route, [...ofRoute, ...failed.map(({ curve }) => curve)])
   ctx.globalAlpha = paths.strength
   paintRoute(ctx, figure, route)
   ctx.globalAlpha = 1
   sketch?.below(ctx, sheetOf(figure, sketch))
   const written: Box[] = []
   const taken = figure.marks.paint(ctx, shown, written)
-  const failed = figure.failed.map((way) => figure.drawn(way))
+  taken.push(...words)
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   paintLossSigns(ctx, figure.scene.theme, figure.lossyLines(marked.lossy), figure.sign)
   for (const { link: k, curve } of failed)
@@ -182,4 +181,34 @@ function paintOutlines(
   const inward = (y: number): number => y + (2 * y < scene.box.top + scene.box.bottom ? line : -line)
   const wanted = labels.map((label) => ({ ...label, otherY: inward(label.y), width: widthOf(label.text) }))
   for (const label of apart(wanted, line, written)) writeLabel(ctx, scene, label)
+}
+
+/**
+ * Names the shortcuts, and the parts of a route that cross the ring like shortcuts: a jump along a tree link, and a step
+ * between two positions of one node. Returns the boxes of the route's words.
+ */
+function paintLinkWords(ctx: CanvasRenderingContext2D, figure: Figure, route: Route, lines: Curve[]): Box[] {
+  const { scene, drawing } = figure
+  const { shortcutWords = [], texts = [], laps } = drawing
+  const [first] = shortcutWords
+  // The words were placed without regard to loose links, so they could seem to name one of them.
+  if (!first || figure.loose.length || figure.hasArcs) return []
+  for (const box of shortcutWords) if (isClear(box, lines)) paintLinkWord(ctx, scene.theme, 'shortcut', box)
+  const jump = route.ways.find(
+    ({ link, seats: [p, q] }) =>
+      link >= 0 &&
+      linkKind(scene.world, scene.state, link) === LinkKind.tree &&
+      seatAfter(laps, p) !== q &&
+      seatAfter(laps, q) !== p,
+  )
+  const seats = figure.seats.flatMap((seat) => (seat ? boxAround(seat, figure.marks.namedRadius) : []))
+  const boxes: Box[] = []
+  for (const [word, curve] of Object.entries({ 'tree link': jump?.curve, 'same node': route.steps[0] })) {
+    const taken = [...texts, ...seats, ...boxes]
+    const box = curve && placeLinkWord(word, curve, lines, first.bottom - first.top, scene.box, taken)
+    if (!box) continue
+    paintLinkWord(ctx, scene.theme, word, box)
+    boxes.push(box)
+  }
+  return boxes
 }

@@ -3,7 +3,7 @@ import type { Box } from '../../util/box'
 import { plural } from '../../util/format'
 import { isAlive, linkBetween } from '../failures'
 import { setFont, strokeCurves } from '../pen'
-import { boxAround, overlap, placeShortcutWord } from '../room'
+import { boxAround, overlap, placeShortcutWords } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { straight, type Curve } from './curve'
@@ -89,13 +89,13 @@ function draw(scene: Scene): Drawing {
   const [steps, chords] = [inSeats((one) => one.steps), inSeats((one) => one.chords)]
   const taken: Box[] = texts.map(({ box }) => box)
   const curves = (ways: SeatLink[]): Curve[] => ways.map(({ from, to }) => curve(from, to))
-  const word =
+  const words =
     mark && font
-      ? placeShortcutWord(curves(chords), curves([...chords, ...steps]), font + 1, scene.box, [
+      ? placeShortcutWords(curves(chords), curves([...chords, ...steps]), font + 1, scene.box, [
           ...taken,
           ...seats.flatMap((seat) => (seat ? boxAround(seat, mark.half + 6) : [])),
         ])
-      : undefined
+      : []
   /** The shortcuts of the node that was last in focus. */
   let focused = { node: -1, curves: [] as Curve[] }
   return {
@@ -106,8 +106,8 @@ function draw(scene: Scene): Drawing {
       ? plural(new Set(state.part.filter((part) => part >= 0)).size, 'partition')
       : sizeOf(found[0]!),
     remark: describeInside(scene, rings),
-    texts: word ? [...taken, word] : taken,
-    shortcutWord: word,
+    texts: [...taken, ...words],
+    shortcutWords: words,
     showsWrong: !mark,
     order: [...seats.keys()],
     links: [...steps, ...chords],
@@ -118,7 +118,10 @@ function draw(scene: Scene): Drawing {
       return one && p !== undefined && q !== undefined ? [one.start + p, one.start + q] : undefined
     },
     aside(signs) {
-      const avoid = word ? [...signs, { x: word.left, y: word.top }, { x: word.right, y: word.top }] : signs
+      const avoid = [
+        ...signs,
+        ...words.flatMap(({ left, right, top }) => [left, right].map((x) => ({ x, y: top }))),
+      ]
       return rings.flatMap((one, i) => placeInside(scene, one, gaps[i]!, avoid))
     },
     paintGround(ctx, hasArcs = false, hasLeases = false) {
