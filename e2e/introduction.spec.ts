@@ -20,8 +20,8 @@ const STEPS: Step[] = [
     caption: 'Click any link to cut it',
     button: /^Cut the marked link/,
     explains: [
-      [/\bSUB\b/, 'SUB messages announce the subscribers'],
-      [/\bPUB\b/, 'PUB messages carry publications'],
+      [/\bSUB\b/, 'SUB announces subscribers'],
+      [/\bPUB\b/, 'the ring guides PUB messages to each exactly once'],
     ],
   },
   { caption: 'PSVR has healed the network', button: /^Unfold the ring/, explains: [] },
@@ -179,11 +179,38 @@ test.describe('on a small phone', () => {
     await expect(caption(page)).toBeHidden()
   })
 
-  test('Undo takes the fault back, and ends the introduction @long', async ({ page }) => {
+  test('Undo returns to the step before the command, and the chart opens no panel @long', async ({
+    page,
+  }) => {
     await page.keyboard.press('u')
-    await expect(caption(page)).toBeHidden()
-    await until(page, () => window.ringcast.node('D')?.alive === true)
+    await expect(caption(page)).toContainText('any link to cut it')
+    await until(page, () => window.ringcast.node('D')?.alive === true && window.ringcast.playing)
+    await press(page, 'Cut the marked link')
+    await expect(caption(page)).toContainText('PSVR has healed the network')
+    await page.getByTestId('timers').filter({ visible: true }).first().click()
+    await press(page, 'Unfold the ring')
+    await press(page, 'Publish')
+    await expect(caption(page)).toContainText('has reached 3 of 3 subscribers.')
+    await page.keyboard.press('u')
+    await press(page, 'Publish')
+    await expect(caption(page)).toContainText('has reached 3 of 3 subscribers.')
+    await press(page, 'Explore')
     await page.setViewportSize({ width: 1280, height: 720 })
     await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
+  })
+})
+
+test.describe('on the smallest phone', () => {
+  test.use({ viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true })
+
+  test('a tap near an end of the marked link cuts that link @long', async ({ page }) => {
+    await page.goto('/')
+    await live(page)
+    const mark = page.getByTestId('marked')
+    await expect(mark).toBeAttached()
+    await rested(page)
+    const { x, y } = await mark.evaluate((element) => element.getBoundingClientRect().toJSON())
+    await page.touchscreen.tap(x - 4, y + 14)
+    await expect(page.getByRole('heading', { name: 'The link A–E is cut' })).toBeVisible()
   })
 })

@@ -38,8 +38,8 @@
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && watch.cause?.effect === 'fault')
   let asking = $state(false)
-  /** The most commands that the visitor has had in this run. Only Undo takes a command away. */
-  let mostOwn = 0
+  /** The number of the visitor's commands when they were last seen. Only Undo takes a command away. */
+  let ownBefore = 0
 
   /** Publishes from the example's publisher if it still works, so that only the fault can change the route. */
   async function publish(): Promise<void> {
@@ -73,13 +73,20 @@
     )
   }
 
-  // Keys and the chart can change the run or open a panel. The captions would then be false, so the visitor takes over.
+  function handOver(): void {
+    if (introduction.chapter && run.session === id)
+      notices.show('You have left the introduction', 'Its card in Learn starts it again.')
+    introduction.end()
+  }
+
+  // Undo returns to the step before the command. Other keys can make the captions false, so the visitor takes over.
   $effect(() => {
     const others = own.filter((event) => event !== fault && event.data !== OWN_DATA)
-    mostOwn = Math.max(mostOwn, own.length)
-    const isUndone = run.welcomed && own.length < mostOwn
+    const isUndone = run.welcomed && own.length < ownBefore
+    if (run.welcomed) ownBefore = own.length
     const hasLeft = run.session !== id || run.looksBack || ui.why !== null || ui.setup !== null
-    if (others.length || isUndone || hasLeft) introduction.end()
+    if (others.length || hasLeft) untrack(handOver)
+    else if (isUndone) introduction.returnTo(fault ? 'ring' : 'cut')
     else if (fault) introduction.leave('cut')
   })
 
@@ -137,7 +144,7 @@
     first && node !== first.node ? `Node ${first.node} is off, so node ${node} has published. ` : ''
   const ring = (): Caption => ({
     title: 'The tree unfolds into the ring.',
-    text: 'A walk around the tree gives a node one position for each visit: p0, p1 and so on.',
+    text: 'A walk around the tree gives a node one position for each visit: p0, p1, …',
     action: 'Publish',
     next: asking ? null : () => void publish(),
   })
@@ -151,7 +158,7 @@
     tree: ring,
     ring,
     arcs: () => ({
-      title: 'PSVR divides the ring among the copies.',
+      title: 'PSVR divides the ring among a publication’s copies.',
       text: `Each pink arc is the part of the ring that one copy must serve. ${
         subject ? `${newPublisher(subject)}The publication has reached ${arrivals(subject)}.` : ''
       }`,

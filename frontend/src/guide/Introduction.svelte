@@ -32,8 +32,8 @@
     {#if later}<p>{later.text}</p>
     {:else}
       <p>
-        <b class="pill sub">SUB</b> messages announce the subscribers, and
-        <b class="pill pub">PUB</b>&nbsp;messages carry publications to them.
+        <b class="pill sub">SUB</b> announces subscribers, and the ring guides
+        <b class="pill pub">PUB</b>&nbsp;messages to each exactly once.
         <strong>{verb} any link to cut it, and watch the repair.</strong>
       </p>
     {/if}

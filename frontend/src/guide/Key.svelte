@@ -4,11 +4,16 @@
   import { shape } from '../canvas/shapes'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
+  /** The dashes stand for positions, so that the ring does not look like a node. */
+  const RING: LegendEntry[0] = [
+    { d: shape.circle(7.5), stroke: 'tree', width: 1 },
+    { d: shape.circle(7.5), stroke: 'tree', width: 3.5, dash: [3, 4.85] },
+  ]
   const ENTRIES: [...LegendEntry, meaning?: string][] = [
-    ['route', 'route of a PUB'],
+    ['route', 'route of a publication'],
     ['tree', 'tree link'],
-    [[{ d: shape.circle(7), stroke: 'tree', width: 1.8 }], 'virtual ring', 'a walk around the tree'],
-    ['shortcut', 'shortcut', 'any other link, across the ring'],
+    [RING, 'virtual ring', 'a walk around the tree'],
+    ['shortcut', 'shortcut', 'a link outside the tree'],
   ]
 </script>
 

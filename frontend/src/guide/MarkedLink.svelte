@@ -5,6 +5,7 @@
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
   import { introduction } from '../state/introduction.svelte'
+  import { media } from '../util/media.svelte'
   import { SUGGESTED } from './fault'
 
   let { view, verb }: { view: TopologyView; verb: string } = $props()
@@ -29,7 +30,7 @@
     aria-hidden="true"
     onclick={() => void introduction.cause(SUGGESTED)}
   >
-    <i></i><i></i><b>{verb} to cut</b>
+    <i></i><i></i><b>{verb}{media.phone ? '' : ' to cut'}</b>
   </span>
 {/if}
 
@@ -52,6 +53,15 @@
   }
   .rings::before {
     box-shadow: 0 0 0 2px var(--paper);
+  }
+  /* A finger that misses the mark must not switch off a node at the end of a short link. */
+  @media (any-pointer: coarse) {
+    .rings::after {
+      content: '';
+      position: absolute;
+      inset: -24px;
+      border-radius: 50%;
+    }
   }
   b {
     position: absolute;

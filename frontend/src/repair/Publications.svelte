@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Bar } from './publicationBars'
   import type { Explanation, Tip } from './tip.svelte'
@@ -41,7 +42,7 @@
       ui.why = bar.asked
     }
     const text = bar.missed ? 'see why' : 'see the route'
-    return { lines: [textOf(bar)], action: of.real ? undefined : { text, run } }
+    return { lines: [textOf(bar)], action: of.real || introduction.chapter ? undefined : { text, run } }
   }
 
   const reach = (bar: Bar, other: Bar | undefined): number =>

@@ -1,6 +1,7 @@
 <!-- Names the timers of a step with their values. Pointing explains them, and a click opens them in the set-up panel. -->
 <script lang="ts">
   import { run, type Run } from '../run/run.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { embedding } from '../util/embedding'
   import { capitalise } from '../util/format'
@@ -26,10 +27,10 @@
     ui.setup = 'protocol'
   }
 
-  /** An embedded page and real nodes have no set-up panel. */
+  /** The introduction, an embedded page and real nodes have no set-up panel. */
   function explain(): Explanation {
     const text = `change ${timers.length > 1 ? 'them' : 'it'} for a new run`
-    return { lines, action: embedding || run.real ? undefined : { text, run: open } }
+    return { lines, action: introduction.chapter || embedding || run.real ? undefined : { text, run: open } }
   }
 </script>
 

@@ -44,7 +44,13 @@ class Introduction {
     } catch {
       return // it would appear every time
     }
-    this.chapter = 'cut'
+    this.returnTo('cut')
+  }
+
+  /** Goes to a chapter that asks for a command, which the visitor has not given yet or has undone. */
+  returnTo(chapter: 'cut' | 'ring'): void {
+    this.chapter = chapter
+    this.held = null
     this.hasArrived = this.hasFault = false
   }
 
