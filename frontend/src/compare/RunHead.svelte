@@ -13,7 +13,7 @@
   import { capitalise, count } from '../util/format'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { isTraced, soFar } from '../run/measures/outcome'
+  import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -61,8 +61,10 @@
   const CHART_WIDTH = 300
   /** From this width on, the misses fit beside the title, px. */
   const ONE_LINE = 680
-  /** From this width on, the line of the misses has room for the time of the last miss, px. */
-  const LAST_MISS = 470
+  /** From this width on, a line has room for the time of the last miss, or for what a count is of, px. */
+  const WORDY = 470
+  /** From this width on, one line has room for both, px. */
+  const BOTH = 860
   let width = $state(0)
   const hasChart = $derived(isAfterFault && !media.phone && !media.flat && width >= CHART_WIDTH)
   const sinceFault = $derived(hasChart ? charged : null)
@@ -90,11 +92,17 @@
   const label = $derived(
     life?.label ?? soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false),
   )
+  /** What the transmissions are of. The misses beside them count all publications since the fault. */
+  const scope = $derived(life ? '' : number === undefined ? ', in all' : ' for this publication')
+  const reach = $derived.by(() => {
+    const outcome = publication?.final && outcomeOf(publication)
+    return outcome ? `, which reached ${count(outcome.arrived)} of ${count(outcome.expected)}` : ''
+  })
   offerCaption(
     untrack(() => of),
     () => ({
       title,
-      text: [behind ? 'catching up' : `${value} ${label}`, problem, news].filter(Boolean).join(' · '),
+      text: [behind ? 'catching up' : `${value} ${label}${scope}`, problem, news].filter(Boolean).join(' · '),
     }),
   )
 
@@ -133,7 +141,9 @@
       {#if problem}<span class="amber ellipsis" title={problem}>{problem}</span>
       {:else}
         {const text = $derived(
-          otherNews && !sinceFault.lastMissed ? '' : missesText(sinceFault, originOf(of), width < LAST_MISS),
+          otherNews && !sinceFault.lastMissed
+            ? ''
+            : missesText(sinceFault, originOf(of), width < (width >= ONE_LINE && reach ? BOTH : WORDY)),
         )}
         {#if otherNews}<span class="amber" data-testid="news">{otherNews}</span>{/if}
         {#if otherNews && text}·{/if}
@@ -141,8 +151,8 @@
       {/if}
       {#if sinceFault.lastMissed}<button class="link" onclick={askWhy}>Why?</button>{/if}
     </p>
-    <p class="cost help">
-      {#if behind}catching up{:else}<b>{value}</b> {label}{/if}
+    <p class="cost help" title="{value} {label}{scope}{reach}">
+      {#if behind}catching up{:else}<b>{value}</b> {label}{width < WORDY ? '' : scope + reach}{/if}
       {#if publication && !behind && !sinceFault.lastMissed}<button class="link" onclick={askWhy}>
           Why?
         </button>{/if}
@@ -168,7 +178,7 @@
         <span>catching up</span>
       {:else}
         <b>{value}</b>
-        <span>{label}</span>
+        <span>{label}{width >= WORDY || (media.phone && width >= CHART_WIDTH) ? scope : ''}</span>
         {#if publication && !life}<button class="link" onclick={askWhy}>Why?</button>{/if}
       {/if}
     </p>
@@ -307,6 +317,12 @@
       display: flex;
       align-items: baseline;
       gap: 6px;
+    }
+    .figure:not(.life) span {
+      max-width: 9.5em;
+      font-size: var(--t0);
+      line-height: 1.15;
+      text-align: left;
     }
     .brief {
       font-size: var(--t0);
