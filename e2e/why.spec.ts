@@ -64,7 +64,7 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
     const friend = await page.context().newPage()
     await friend.goto(await address.inputValue())
     await expect(explanation(friend).getByRole('heading')).toHaveText(/4 missed the publication because/)
-    await expect(friend.getByTestId('shared-moment')).toContainText(/Where did it stop\?.* 24\.0 s/)
+    await expect(friend.getByTestId('shared-moment')).toHaveText(/^\s*Where did it stop\?\s*$/)
     await friend.keyboard.press('Escape')
     await until(friend, () => window.ringcast.t === 24)
     await expect(friend.getByTestId('status'), 'the question leaves the story visible').toBeVisible()

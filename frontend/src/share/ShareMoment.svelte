@@ -55,6 +55,8 @@
   const url = $derived(
     moment && withView(short ? origin + publicPath(short.path) : `${address}#${moment.fragment}`, view),
   )
+  /** *Why?* shows an earlier time than the moment at which its link ends. */
+  const subject = $derived(view.why ? 'this explanation' : `this moment, ${momentText(moment?.end_s ?? 0)}`)
   const isReachable = $derived(whyUnreachable(address, inPage) === null)
   const watchUrl = $derived(origin + watchPath(run.session))
   $effect(() => {
@@ -103,14 +105,14 @@
   const showMoment = (): Promise<void> =>
     attempt.run(async () => {
       if (!inPage) await shorten()
-      if (url) ui.code = { url, title: question || `Open this moment, ${momentText(moment?.end_s ?? 0)}` }
+      if (url) ui.code = { url, title: question || `Open ${subject}` }
     })
 </script>
 
 <div class="share">
   <ErrorMessage problem={attempt.problem} />
   {#if moment && url}
-    <h2 class="heading">Share this moment, {momentText(moment.end_s)}</h2>
+    <h2 class="heading">Share {subject}</h2>
     <input
       class="input"
       placeholder="Ask a question about it, if you like"

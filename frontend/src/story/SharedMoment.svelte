@@ -7,11 +7,13 @@
   import { secondsText } from '../util/format'
 </script>
 
-{#if session.moment}
+<!-- Why? shows its own, earlier time. -->
+{#if session.moment && (ui.why === null || session.moment.question)}
   {const { t, from_s, question } = $derived(session.moment)}
   <div class="moment" role="group" aria-label="The shared moment" data-testid="shared-moment">
     <p>
-      {#if question}<b>{question}</b> The shared moment is at {secondsText(t)}.
+      {#if ui.why !== null}<b>{question}</b>
+      {:else if question}<b>{question}</b> The shared moment is at {secondsText(t)}.
       {:else}<b>Watch the moment at {secondsText(t)}.</b>{/if}
     </p>
     {#if session.owner && ui.why === null}
