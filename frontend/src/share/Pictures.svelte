@@ -9,7 +9,7 @@
   import { CLIP_S, clip } from './clip.svelte'
   import { chartElement } from './elements'
   import { asPng, asSvg } from './picture'
-  import { save } from '../state/files'
+  import { saveShown } from './shownName'
 
   let { title }: { title: string } = $props()
   const type = clip.type()
@@ -27,11 +27,11 @@
   <button
     class="outline"
     disabled={shownMaps.size === 0}
-    onclick={async () => save(await asPng(title), 'map.png')}
+    onclick={async () => saveShown(await asPng(title), 'map.png')}
   >
     <Icon name="down" />PNG
   </button>
-  <button class="outline" disabled={shownMaps.size === 0} onclick={() => save(asSvg(title), 'map.svg')}>
+  <button class="outline" disabled={shownMaps.size === 0} onclick={() => saveShown(asSvg(title), 'map.svg')}>
     <Icon name="down" />SVG
   </button>
   <button

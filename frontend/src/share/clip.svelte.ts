@@ -5,7 +5,7 @@ import { notices } from '../state/notices.svelte'
 import { shownMaps } from '../state/picture.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { save } from '../state/files'
+import { saveShown } from './shownName'
 import { pictureOf } from './picture'
 import { fitted } from './blocks'
 
@@ -64,7 +64,7 @@ class Clip {
     stopDrawing()
     this.left = null
     if (wasPaused) session.pause()
-    save(new Blob(parts, { type }), type.startsWith('video/webm') ? 'clip.webm' : 'clip.mp4')
+    saveShown(new Blob(parts, { type }), type.startsWith('video/webm') ? 'clip.webm' : 'clip.mp4')
     notices.show('The clip is saved')
   }
 }

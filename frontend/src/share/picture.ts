@@ -21,6 +21,7 @@ import type { Block, Measure } from './blocks'
 import { savedChart, savedElements } from './elements'
 import { listingsOf, receiversOf } from './receivers'
 import { sheetOf, type Bands, type Panel } from './sheet'
+import { shownName } from './shownName'
 
 /** Sharp also in print. */
 const RATIO = 2
@@ -70,7 +71,7 @@ export function pictureOf(question: string, least?: Bands): Block & Bands & { ti
   const maps = sortBy([...shownMaps], ([, shown]) => comparison.runs.indexOf(shown))
   const [, first = run] = maps[0] ?? []
   const facts = [
-    run.scenario?.name,
+    shownName(),
     maps.length === 1 && (comparison.compares ? comparison.titleOf(first) : first.protocol?.title),
     plural(nodeCount(first.world), 'node'),
     clock(run.model.state.t, 1),

@@ -26,8 +26,8 @@ export function fileStem(name: string, otherwise: string): string {
 }
 
 /** Returns a file name that begins with the run's name, such as `first-visit-scenario.json`. */
-export const fileName = (kind: string): string =>
-  `${fileStem((run.scenario?.name ?? '').toLowerCase(), 'run')}-${kind}`
+export const fileName = (kind: string, name = run.scenario?.name ?? ''): string =>
+  `${fileStem(name.toLowerCase(), 'run')}-${kind}`
 
 /** Saves a file about the run. */
 export const save = (blob: Blob, kind: string): void => download(blob, fileName(kind))
