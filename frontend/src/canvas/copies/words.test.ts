@@ -96,7 +96,7 @@ it.each([
 describe('the summary of a publication', () => {
   it('promises no duplicate only after all copies have arrived without a fault', () => {
     expect(summary(ONCE)).toMatch(
-      /^Node b divides the ring .* 2 of the 5 copies, .* So nobody gets two copies\.$/,
+      /^Node b divides the ring .* 2 of the 5 copies\. .* So nobody gets two copies\.$/,
     )
     for (const text of [
       summary(ONCE, 2),

@@ -123,7 +123,8 @@ function divisionText({ of, arcs }: Spread, names: Names, parent: number): strin
   const all = arcs.filter(isCopy).length
   if (parent < 0 && all > sent.length)
     return [
-      `${who} divides the ring at its own positions, and sends ${count(sent.length)} of the ${copies(all)}, one per interval with a subscriber.`,
+      `${who} divides the ring at its own positions, and sends ${count(sent.length)} of the ${copies(all)}.`,
+      'It sends one into each interval with a subscriber.',
     ]
   const divided = parent < 0 ? 'the ring' : 'the rest'
   return [
