@@ -25,7 +25,7 @@ SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/real/", "backend/server/",
-    "backend/live/running/testbed_session", "engine/compiled/", "engine/kernels/",
+    "backend/live/running/testbed_session", "engine/compiled/", "engine/kernels/", "engine/plugin_reload",
     "engine/networks/data/bake", "engine/networks/data/mapped",
     "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
@@ -67,12 +67,8 @@ READ = (
 )  # fmt: skip
 """Their sources are read while they run."""
 OURS = ("backend/", "engine/", "ringcast/")
-"""Other modules lose their documentation."""
-_UNDOCUMENTED = (
-    "backend/jobs/", "backend/live/", "engine/check/", "engine/mobility/formats/", "engine/networks/formats/",
-    "engine/run/", "engine/plugins/", "engine/sweeps/",
-)  # fmt: skip
-"""These modules lose their documentation too, because no schema or view shows it."""
+_DOCUMENTED = (*READ, "engine/commands/", "engine/plain/")
+"""Only these modules keep their documentation, which views show. The scenario's schema is among the `ANSWERS`."""
 STDLIB_LEFT_OUT = (
     "_pydatetime", "_pydecimal", "_pyio", "_pyrepl/", "bdb", "cmd", "ctypes/", "doctest", "ensurepip/", "ftplib",
     "http/cookiejar", "http/server", "idlelib/", "imaplib", "logging/config", "logging/handlers", "mailbox", "modulefinder",
@@ -174,7 +170,7 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
     is_class = name.startswith("engine/protocols/") and b"engine.plain" in path.read_bytes()
     if path.suffix != ".py" or is_class:
         return {name: path.read_bytes()}
-    level = 0 if name.startswith(OURS) and not name.startswith(_UNDOCUMENTED) else 2
+    level = 0 if name.startswith(OURS) and name.startswith(_DOCUMENTED) else 2
     if level:
         source = REPLACED.get(name, path.read_text("utf-8"))
         path.write_text(re.sub(r'\bDoc\(\s*r?""".*?"""\s*\)', 'Doc("")', source, flags=re.DOTALL), "utf-8")
