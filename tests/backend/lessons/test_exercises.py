@@ -87,9 +87,9 @@ def judged(name, text, **changes):
 def usual_form(name):
     """The exercise as most tests grade it. The leases get only four random cases, because each case takes long."""
     (file,) = lessons.FOLDER.glob(f"exercises/*{name}.md")
-    cases = "Cases: 4\n" if name == LEASES else ""
-    exercise = ExerciseFile(file.name, file.read_text("utf-8").replace("Budget:", f"{cases}Budget:"))
-    assert exercise.task.cases == (4 if cases else lessons.exercise(name).task.cases)
+    text = file.read_text("utf-8")
+    exercise = ExerciseFile(file.name, text.replace("Cases: 40", "Cases: 4") if name == LEASES else text)
+    assert exercise.task.cases == (4 if name == LEASES else lessons.exercise(name).task.cases)
     return exercise
 
 

@@ -177,9 +177,7 @@ def test_stepping_back_over_a_deliver_or_drop_command_restores_the_list_of_messa
         step_back()
         assert rows() == before
         assert kind(act(viewer, do, before[0])) == "done"
-        ask(viewer, "undo", 2)
-        assert rows() == before
-        ask(viewer, "undo", 3)
+        ask(viewer, "undo", 2)  # the command was given in the past, so its branch goes with it
         assert rows() == delivered
         act(viewer, "deliver-message", delivered[0])
         ask(viewer, "undo", 4)
