@@ -55,6 +55,9 @@ class Questions:
         """Let the viewers ask during the `with` block, and yield a list that afterwards has the rows of the results."""
         rows: list[tuple[str, str]] = []
         tasks = [asyncio.create_task(_status(*pair)) for pair in zip(viewers, cycle(self.causes))]
+        begin, ended_s = time.monotonic(), list[float]()
+        for task in tasks:
+            task.add_done_callback(lambda _: ended_s.append(time.monotonic() - begin))
         own = asyncio.create_task(self._presenter_waits(presenter))
         try:
             yield rows
@@ -67,6 +70,8 @@ class Questions:
         answered = statuses.count(200)
         outcome = f"{answered}, {len(tasks) - len(statuses)}, {len(statuses) - answered}"
         rows.append((f"{len(viewers)} ask *Why?*: answered, still waiting, failed", outcome))
+        if tasks and answered == len(tasks):
+            rows.append(("the last of these answers", f"{max(ended_s):,.1f} s"))
         rows.append(("the presenter's own question meanwhile", f"{own_s:,.1f} s"))
 
     async def _presenter_waits(self, presenter: Browser) -> float:

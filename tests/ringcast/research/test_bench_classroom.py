@@ -41,7 +41,11 @@ def test_the_classroom_benchmark_serves_a_small_class_and_then_stops_its_server(
     assert set(psutil.Process().children()) <= children
     assert errors == ""
     assert table.pop("2 viewers of 2 runs: dropped") == table.pop("2 visitors: refused") == "0"
-    assert table.pop("1 ask *Why?*: answered, still waiting, failed") in ("1, 0, 0", "0, 1, 0")
+    answers = table.pop("1 ask *Why?*: answered, still waiting, failed")
+    assert (answers, bool(table.pop("the last of these answers", ""))) in (
+        ("1, 0, 0", True),
+        ("0, 1, 0", False),
+    )
     assert {metric: result.split()[1] for metric, result in table.items()} == {
         "99th percentile of the gap between frames": "ms",
         "the presenter's click, median": "ms",
