@@ -117,8 +117,9 @@ class Simulator(SimulatorState):
             self.transmit = self.radio.send
         # Only a plug-in has an origin, and only its calls of `net` are checked.
         self.net = Port(self) if spec.origin is None else CheckedPort(self)
-        for v in nodes:
-            self._start_timers(v)
+        if columns is None:  # otherwise the checkpoint has the timers
+            for v in nodes:
+                self._start_timers(v)
 
     def _dispatch(self) -> tuple[list[Any], list[Any]]:
         """Return two lists indexed by message kind: the handler, and the gate that filters the kind, or None.

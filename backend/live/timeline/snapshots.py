@@ -186,7 +186,7 @@ class Snapshots:
             engine=self.engine,
             judged=judged,
             saved=saved,
-            causes=True,
+            causes=judged,  # only a run that is shown, or leaves a snapshot, needs the evidence
             links="latest",
         )
 

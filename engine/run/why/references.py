@@ -14,7 +14,7 @@ from engine.commands.halt import Halt
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
 from engine.run.agenda import apply_now
 from engine.run.run import Run
-from engine.run.why.replays import Outcome, Replays, story_of
+from engine.run.why.replays import Outcome, Replays, discard, story_of
 from engine.run.why.variables import Source
 
 HEALING_S = 60.0
@@ -103,4 +103,6 @@ def _reference(replays: Replays, run: Run, v: int, commands: dict[int, Command])
     replays.advance(run, run.now)
     replays.spread(run, number, {v})
     way = Outcome(story_of(run, number)).way_to(v)
+    if replays.can_copy_nodes:
+        discard(run)
     return Reference(source, [way[0].node, *(hop.to for hop in way)] if way else [])

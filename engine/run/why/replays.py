@@ -13,7 +13,7 @@ from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import Interruption, PluginError, ProtocolBug, ScenarioError
-from engine.core.trace import BY_CHANCE, REASONS, RECV
+from engine.core.trace import BY_CHANCE, DELIVER, REASONS, RECV, SEND, Record
 from engine.interpreted.port import LOCAL
 from engine.interpreted.simulator import Simulator
 from engine.run.agenda import apply_now
@@ -82,6 +82,15 @@ class Outcome:
 
     story: Story = field(default_factory=Story)
     saved: dict[tuple[int, int], str] = field(default_factory=dict)
+    records: list[Record] = field(default_factory=list)
+
+    def actions(self, t: float) -> list[Record]:
+        """Return the sends and deliveries of publications up to time t, without their sequence numbers."""
+        return [
+            (x[1], *x[4 if x[0] == SEND else 3 :])
+            for x in self.records
+            if x[0] in (SEND, DELIVER) and x[1] <= t
+        ]
 
     def way_to(self, v: int) -> list[Hop]:
         """Return the route to subscriber v, which is empty if it is unknown."""
@@ -150,6 +159,7 @@ class Replays:
         run.leaves_out = note
         with suppress(PluginError):
             self.advance(run, self.publication.t)
+        discard(run)
 
     def copier(self, run: Run) -> Callable[[], Run]:
         """Return a function that makes copies of the run as it is now."""
@@ -184,15 +194,35 @@ class Replays:
         return run
 
     def replay(
-        self, corrections: Sequence[Correction], subscribers: Collection[int], *, lucky: bool = False
+        self,
+        corrections: Sequence[Correction],
+        subscribers: Collection[int],
+        *,
+        lucky: bool = False,
+        known: Sequence[Outcome] = (),
     ) -> Outcome:
-        """Replay until these subscribers have the publication or have missed it. If `lucky`, the radio loses no copy."""
+        """Replay until these subscribers have the publication or have missed it. If `lucky`, the radio loses no copy.
+
+        If the actions up to the last correction of a state equal those of a `known` outcome, that outcome is returned at
+        once. This is only a guess, because the nodes' states may differ.
+        """
         run, saved = self._begin(corrections, lucky=lucky)
+        outcome, number, similar = Outcome(saved=saved), self.publication.number, None
         with _until_failure(run, corrections):
             self.advance(run, self.publication.t)
             self._restore_until(run, corrections, self.publication.last + run.scaled_time(LONGER_S))
-            self.spread(run, self.publication.number, subscribers)
-        return Outcome(story_of(run, self.publication.number), saved)
+            if known:
+                t = max(c.t for c in corrections if isinstance(c, Restored))
+                self.advance(run, t)
+                outcome.records += run.drain()
+                similar = next((x for x in known if x.actions(t) == outcome.actions(t)), None)
+            if similar is None:
+                self.spread(run, number, subscribers)
+        outcome.records += run.drain()
+        log = run.simulation.deliveries
+        outcome.story = read(outcome.records, log.kinds, number, log)
+        discard(run)
+        return similar or outcome
 
     def without_losses(self, since: float, v: int) -> bool:
         """Return whether subscriber v gets the publication if the radio loses no frame between `since` and its start."""
@@ -286,6 +316,15 @@ def _is_obsolete(command: Command, run: Run, changes: Iterable[LeftOut]) -> bool
     if link is None or isinstance(command, AddLink):
         return False
     return not set(link) <= set(network.ids) or network.link(*map(network.index, link)) is None
+
+
+def discard(run: Run) -> None:
+    """Free a replay that is no longer used, by breaking its reference cycles.
+
+    Otherwise a search leaves dozens of runs to the garbage collector, which then keeps traversing the whole process.
+    """
+    for part in (run.simulation.sim, run.simulation, run):
+        vars(part).clear()
 
 
 def story_of(run: Run, number: int) -> Story:

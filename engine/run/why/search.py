@@ -4,6 +4,9 @@ Theory of operation. The search knows nothing about the protocol. It follows the
 reference run, to the last node that really got it. There it lets a lost message arrive, or gives the node its state from
 the reference run, and replays. It repeats this until the subscriber receives the publication. Then it drops every
 correction, variable and entry without which the replay still succeeds.
+
+Most of those replays succeed, and are therefore long. So the search assumes success as soon as the corrected node has sent
+what it sent in a successful replay. A complete replay checks the result, and if it fails, the search assumes nothing.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -28,6 +31,7 @@ from engine.run.why.replays import (
     Restored,
     Saved,
     TooLong,
+    discard,
 )
 from engine.run.why.variables import Place, Source
 
@@ -59,7 +63,8 @@ class Search:
         """The route in the first reference run that reached the subscriber."""
         self.narrowed: set[int] = set()
         """The nodes whose corrected state has been reduced to the entries that are needed."""
-        self._latest = Outcome()
+        self._latest = self._unchanged = Outcome()
+        self._can_compare_messages = run.protocol.nodes.declares_state  # a class may send any object
         self.is_too_long = self.arrives_later = False
 
     def run(self) -> None:
@@ -67,6 +72,7 @@ class Search:
         try:
             self.replays.prepare()
             self.arrives_later = self._works([])
+            self._unchanged = self._latest
             if not self.arrives_later and any(map(self._works, self._attempts())):
                 self.replays.events_left = NARROWING_EVENTS
                 self._narrow()
@@ -207,7 +213,9 @@ class Search:
         """Return the correction of everything in which a node differs from the source at time t, or None."""
         if not self.replays.can_copy_nodes:
             return None
-        places = source.differences(self.replays.just_before(t, made).simulation, node)
+        run = self.replays.just_before(t, made)
+        places = source.differences(run.simulation, node)
+        discard(run)
         return Restored(node, t, source, tuple(places)) if places else None
 
     # --- narrowing them
@@ -229,6 +237,33 @@ class Search:
                 [*self.found[:k], replace(whole, places=tuple(places), t=t), *self.found[k + 1 :]]
             )
 
+        def seems_to_work(places: Sequence[Place]) -> bool:
+            """Like `works` for a single correction, but true as soon as the node acts as in a successful replay."""
+            corrections: list[Correction] = [replace(whole, places=tuple(places))]
+            known = [x for x in successes if x.actions(whole.t) != self._unchanged.actions(whole.t)]
+            outcome = self.replays.replay(corrections, {self.v}, known=known)
+            is_delivered = self.v in outcome.story.delivered
+            if is_delivered and not any(outcome is x for x in known):
+                self.found, self.outcome = corrections, outcome
+                successes.append(outcome)
+            return is_delivered
+
+        successes = [self.outcome]
+        may_guess = self._can_compare_messages and len(self.found) == 1
+        for test in (seems_to_work, works) if may_guess else (works,):
+            if works(places := self._needed_places(whole, test)):
+                break
+        else:
+            return
+        self.narrowed.add(whole.node)
+        # A node may handle the publication several times, and decides at the last time that a correction still helps.
+        ends = {hop.end or 0.0 for hop in self.outcome.story.hops if hop.to == whole.node and not hop.lost}
+        for t in sorted(ends, reverse=True):
+            if t <= whole.t or works(places, t):
+                return
+
+    def _needed_places(self, whole: Restored, works: Callable[[list[Place]], bool]) -> list[Place]:
+        """Return the entries of a correction that are needed, after dropping the variables that are not needed."""
         variables = [list(group) for _, group in groupby(whole.places, key=lambda place: place[:2])]
         variables = needed(variables, lambda chosen: works([place for group in chosen for place in group]))
         # Of several rows of a table that would each do, the row about the subscriber explains most.
@@ -237,17 +272,9 @@ class Search:
             for p in whole.places
             if p.field and p.field.kind.name == "node" and whole.source.value(whole.node, p) == self.v
         }
-        places = needed(
+        return needed(
             sorted((p for group in variables for p in group), key=lambda p: p.path not in rows), works
         )
-        if not works(places):
-            return
-        self.narrowed.add(whole.node)
-        # A node may handle the publication several times, and decides at the last time that a correction still helps.
-        ends = {hop.end or 0.0 for hop in self.outcome.story.hops if hop.to == whole.node and not hop.lost}
-        for t in sorted(ends, reverse=True):
-            if t <= whole.t or works(places, t):
-                return
 
 
 def needed[T](items: Sequence[T], works: Callable[[list[T]], bool]) -> list[T]:

@@ -229,7 +229,8 @@ class Describer:
         with suppress(TooLong, PluginError):
             run, changes = watched(near)
             while run.now < end and run.events < last_event:
-                self.replays.advance(run, min(end, run.now + STEP * around_s))
+                most = min(WORDING_EVENTS, last_event - run.events)
+                self.replays.advance(run, min(end, run.now + STEP * around_s), int(most))
                 if replaced := [c.after for c in changes if c.t > t]:
                     last_event = 0 if right in replaced else min(last_event, run.events + LEARNING_EVENTS)
         before = [c for c in changes if c.t < t or (c.t == t and c.command is not None)] or earlier()

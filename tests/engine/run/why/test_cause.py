@@ -10,7 +10,7 @@ import pytest
 from engine.core.profile import Family
 from engine.registry import profile_of, protocol, register
 from engine.run.why import cause as cause_module
-from engine.run.why import references, told
+from engine.run.why import references, replays, told
 from engine.run.why.answer import why
 from engine.run.why.json_data import as_json_data
 from tests.engine.run.why import why_study
@@ -204,3 +204,16 @@ def test_a_run_that_is_still_healing_supplies_the_values_only_if_it_delivers(eve
     cause = cause_of(run, run.network.index("b"))
     assert cause["confirmed"]
     assert ("the run 60 s later" not in cause["note"]) == is_early, cause["note"]
+
+
+def test_a_wrong_guess_that_a_replay_delivers_does_not_change_the_cause(monkeypatch):
+    run = case("wrong-node", 35.0)
+    expected, replay, guesses = cause_of(run, run.network.index("b")), replays.Replays.replay, []
+
+    def guessing(self, *arguments, known=(), **options):
+        guesses.extend(known)
+        return known[0] if known else replay(self, *arguments, **options)
+
+    monkeypatch.setattr(replays.Replays, "replay", guessing)
+    assert cause_of(run, run.network.index("b")) == expected
+    assert guesses
