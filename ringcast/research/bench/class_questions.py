@@ -56,8 +56,8 @@ class Questions:
         rows: list[tuple[str, str]] = []
         tasks = [asyncio.create_task(_status(*pair)) for pair in zip(viewers, cycle(self.causes))]
         begin, ended_s = time.monotonic(), list[float]()
-        for task in tasks:
-            task.add_done_callback(lambda _: ended_s.append(time.monotonic() - begin))
+        for question in tasks:
+            question.add_done_callback(lambda _: ended_s.append(time.monotonic() - begin))
         own = asyncio.create_task(self._presenter_waits(presenter))
         try:
             yield rows
