@@ -41,7 +41,8 @@ test('the keyboard selects nodes, runs their actions and controls the time @slow
     await expect(drawer(page).getByRole('tab', { name: title, selected: true })).toBeFocused()
     await expect(card(page)).toHaveCount(0)
     await page.keyboard.press('ArrowLeft')
-    await expect(drawer(page).getByRole('tab', { name: 'Totals', selected: true })).toBeFocused()
+    // The last tab is Totals, or Metrics once the run has published.
+    await expect(drawer(page).getByRole('tab', { name: /^(Totals|Metrics)$/, selected: true })).toBeFocused()
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('Escape')
     await expect(drawer(page)).toHaveCount(0)

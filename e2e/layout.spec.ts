@@ -233,8 +233,8 @@ test('a run on Leipzig has few controls, fills most of the window, and has nothi
   ] as const) {
     await page.setViewportSize({ width, height })
     await rested(page)
-    // The link of the story line is not permanent, but is counted here.
-    const controls = await visibleControls(page)
+    // The story line has a link to the route, and one to the optimum once every subscriber has the publication.
+    const controls = (await visibleControls(page)).filter((name) => !name.startsWith('The optimum is'))
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(18)
     expect(await drawingShare(page), `at ${width}`).toBeGreaterThanOrEqual(0.65)
     const [map, ring] = await Promise.all(
