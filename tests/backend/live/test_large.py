@@ -23,7 +23,7 @@ def _compiled() -> None:
 
 
 def is_racing(send) -> bool:
-    """Whether a row draws a SUB during a repair. Its receivers come from the tree of its frame, which the wall clock times."""
+    """Whether a row draws a SUB during a repair. Its receivers depend on when its frame is built."""
     t, *_, publication, _ = send
     return publication < 0 and t >= 60 and t % 20 < 10
 
