@@ -215,8 +215,6 @@ def test_the_owner_does_not_wait_for_a_watcher_and_a_cancelled_request_gets_no_a
 
 @pytest.mark.parametrize(("share", "other"), [("WATCHER_SHARE", None), ("AUDIENCE_SHARE", "busy")])
 def test_watchers_have_a_share_of_the_cpu_time(server, monkeypatch, copies, share, other):
-    ticks = iter(range(10**6))
-    monkeypatch.setattr(previews_module, "cpu_time", lambda: next(ticks) * 1e-4)
     monkeypatch.setattr(previews_module, share, 1e-9)
     session = paused_at(server, 2)
     with (
