@@ -1,6 +1,7 @@
 """Generates the tables that compare all protocols from the data of the figure `systems`, with links to the runs."""
 
 import csv
+import re
 from collections.abc import Sequence
 
 from backend.settings import ROOT
@@ -30,60 +31,69 @@ _ON_BATTERIES = {
     "most_on": ("radio on, busiest node (%)", 2),
     "days": ("first battery empty (days)", 0),
 }
+_RUNS = "open a run (by seed)"
 FREE_LINKS = "† This protocol's links to its clients [cost nothing in the model](trust.md#protocols)."
 
 Cells = dict[tuple[Point, str], dict[str, str]]
 
 
-def tables() -> str:
-    """A table for each sweep, as Markdown."""
+def tables(*, live: bool = False) -> str:
+    """Return a table for each sweep. If `live`, its rows have links that open runs in the web UI."""
     cells: Cells = {}
     for path in (ROOT / "docs" / "figures" / "systems.csv", lora.DATA):
         for row in csv.DictReader(path.read_text("utf-8").splitlines()):
             rate = float(row["rate_per_s"]) if row["rate_per_s"] else None
             cells[Point(row["sweep"], row["series"], row["parameters"], rate), row["metric"]] = row
-    return blocks(
+    text = blocks(
         *(
             section(
                 f"### {setting.heading}",
-                f"`examples/sweeps/{name}.json`",
-                _rates(cells) if name == RATES else _table(name, cells, setting.columns),
+                _file(name, live),
+                _rates(cells, live) if name == RATES else _table(name, cells, setting.columns, live),
                 *([FREE_LINKS] if any(has_access_links(name, p.system) for p in points(name)) else []),
             )
             for name, setting in SETTINGS.items()
         ),
         section(
             "### Protocols on LoRa",
-            f"`examples/sweeps/{lora.FILE}.json`",
-            _table(lora.FILE, cells, lora.METRICS),
+            _file(lora.FILE, live),
+            _table(lora.FILE, cells, lora.METRICS, live),
         ),
         section("### Protocols on batteries", _batteries()),
     )
+    return text if live else re.sub("</?small>", "", text).replace("&nbsp;", "\N{NO-BREAK SPACE}")
 
 
-def _table(file: str, cells: Cells, metrics: Sequence[str]) -> str:
+def _file(name: str, live: bool) -> str:
+    path = f"examples/sweeps/{name}.json"
+    return f"`{path}`" if live else f"[`{path}`](../{path})"
+
+
+def _table(file: str, cells: Cells, metrics: Sequence[str], live: bool) -> str:
     rows = [
         [
             _name(point, cells),
             *(_text(cells.get((point, metric)), COLUMNS[metric].decimals) for metric in metrics),
-            _runs(file, number),
+            *([_runs(file, number)] if live else []),
         ]
         for point, number in points(file).items()
     ]
-    return table(["protocol", *(COLUMNS[metric].title for metric in metrics), "open a run (by seed)"], rows)
+    return table(["protocol", *(COLUMNS[metric].title for metric in metrics), *[_RUNS] * live], rows)
 
 
-def _rates(cells: Cells) -> str:
+def _rates(cells: Cells, live: bool) -> str:
     """The break-even in publications a second, and the totals of the runs that check it."""
     numbers, columns, rows = points(RATES), ["protocol", *BREAK_EVEN.values()], []
     for rate in RATES_PER_S:
         per_s = float(cells[Point(RATES, "flooding", DEFAULT, rate), "publications_per_s"]["mean"])
-        columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} publications/s", "open a run (by seed)"]
+        columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} publications/s", *[_RUNS] * live]
     for point in points(FIRST):
         never = "–" if point.system == "flooding" else "never"
         row = [_name(point, cells), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]
         for checked in (point._replace(file=RATES, rate_per_s=rate) for rate in RATES_PER_S):
-            row += [_text(cells.get((checked, "total")), 0), _runs(RATES, numbers.get(checked))]
+            row.append(_text(cells.get((checked, "total")), 0))
+            if live:
+                row.append(_runs(RATES, numbers.get(checked)))
         rows.append(row)
     return table(columns, rows)
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from backend import examples
 from docs_site import picture
-from docs_site.markup import PROGRAM
+from docs_site.markup import PROGRAM, SITE, plain
 from engine import ENGINE_VERSION
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
@@ -58,6 +58,20 @@ def play(document: dict[str, Any], from_s: float) -> Demo:
 
 
 def example(name: str) -> str:
+    """Return the line that stands for an example's figure in the repository."""
+    title = next(x.title for x in examples.listed(sweeps=False) if x.name == name)
+    return (
+        f"> The built manual shows a picture here, which starts the example {file_link(name, title)}."
+        f" You can also open that example in the web UI, or simulate it with `ringcast run {name}`."
+    )
+
+
+def file_link(name: str, title: str) -> str:
+    """Return a link to the file of an example."""
+    return f"[{plain(title)}]({SITE}../backend/examples/{name}.json)"
+
+
+def figure(name: str) -> str:
     """One of the program's examples, as HTML."""
     return play(examples.scenario(name), examples.from_s(name)).figure()
 

@@ -3,14 +3,14 @@
 import re
 
 from docs_site import verdicts
-from docs_site.markup import WRITTEN_BY, blocks, plain, sentence
+from docs_site.markup import blocks, plain, sentence
 from docs_site.psvr_summary import first_screen
 from docs_site.verdicts import Claim, claims_in, label
 from engine.registry import BUILT_IN
 from ringcast.research.figures import FIGURES
 
-PAPERS = verdicts.PAPERS | {"systems": "the comparison of all protocols", "tuning": "the parameter tuning"}
-"""By how the names of their figures begin."""
+PAPERS = (*verdicts.PAPERS, "systems", "tuning")
+"""How the names of figures begin. Each prefix has a page."""
 NOTES = {
     "psvr-7": "This figure counts how many more messages PSVR needs than a separate tree for each publisher (T_D), and"
     " than a single tree (T_S). The random networks G(n, p) have s subscribers.",
@@ -51,18 +51,13 @@ _HEADINGS = {"psvr-joining": "Joining (§4.4)", "psvr-channels": "Channels and m
 _SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
 
 
-def pages() -> dict[str, str]:
-    """Return the Markdown of each page by its path."""
-    return {
-        f"figures/{prefix}.md": blocks(
-            f"# Figures of {title}",
-            WRITTEN_BY,
-            first_screen(claims_in()) if prefix == "psvr" else _introduction(prefix),
-            SETTINGS.get(prefix, "") if prefix not in FIGURES else "",
-            *(_figure(name) for name in FIGURES if name.startswith(prefix)),
-        )
-        for prefix, title in PAPERS.items()
-    }
+def of_paper(prefix: str) -> str:
+    """Return the figures whose names begin with one of PAPERS."""
+    return blocks(
+        first_screen(claims_in()) if prefix == "psvr" else _introduction(prefix),
+        SETTINGS.get(prefix, "") if prefix not in FIGURES else "",
+        *(_figure(name) for name in FIGURES if name.startswith(prefix)),
+    )
 
 
 def _introduction(prefix: str) -> str:

@@ -9,6 +9,11 @@ from tools import notices
 FILE = "licences.txt"
 
 
+def in_a_clone() -> str:
+    """Return a sentence that says how to get the notices, whose text depends on the installed packages."""
+    return f"`make docs` writes the notices of this manual and the credits for data to `build/docs/{FILE}`."
+
+
 def link() -> str:
     """Return a sentence that links to the notices."""
     return f"Read [the notices of this manual and the credits for data]({FILE})."

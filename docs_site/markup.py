@@ -6,11 +6,9 @@ from html import escape
 from inspect import signature
 
 SITE = "@site/"
-"""In an `href`, the root of the site. `pages.py` makes it relative to each page."""
+"""In a link, the root of the site, which is the folder docs/. `pages.py` makes it relative to each page."""
 PROGRAM = f"{SITE}../index.html"
 """The program is one folder above the site, on a static host and on a server."""
-WRITTEN_BY = "<!-- Written by `python -m docs_site.tracked`. Do not edit the text below. -->"
-"""Precedes the generated text of a tracked page. It follows the title, because MkDocs expects the title first."""
 
 
 def plain(text: str) -> str:
@@ -39,6 +37,11 @@ def blocks(*parts: str) -> str:
 def section(heading: str, *parts: str) -> str:
     """A heading and its parts; nothing if they are all empty."""
     return blocks(heading, *parts) if any(parts) else ""
+
+
+def anchored(level: str, title: str, anchor: str) -> str:
+    """Return a heading whose anchor does not follow from its title. Git hosts do not know MkDocs' `{#anchor}`."""
+    return f'{level} <a id="{anchor}"></a>{title}'
 
 
 def table(columns: Sequence[str], rows: Iterable[Sequence[str]]) -> str:

@@ -1,5 +1,5 @@
 # `make docs` builds the site from a copy of this file and of docs/, which docs_site/project.py completes.
-# MkDocs alone would leave out the generated parts.
+# MkDocs alone would leave out the pictures of runs, and the links that open them.
 site_name: Ringcast
 site_description: See, break and measure publish/subscribe protocols for wireless ad-hoc networks.
 copyright: Free software under the Apache License 2.0.

@@ -49,7 +49,8 @@ def settings() -> dict[str, Any]:
     config: dict[str, Any] = yaml.safe_load(Path(__file__).with_name(SETTINGS).read_text("utf-8"))
     sections = {title: entries for section in config["nav"] for title, entries in section.items()}
     sections["Protocols"] += systems.navigation()
-    sections["Measure"].append({"The papers' figures": [{"Overview": "figures/README.md"}, *figures.pages()]})
+    papers = [f"figures/{prefix}.md" for prefix in figures.PAPERS]
+    sections["Measure"].append({"The papers' figures": [{"Overview": "figures/README.md"}, *papers]})
     decisions = sorted(pages.DOCS.glob("adr/*.md"))
     sections["Extend"].append({"Decisions": [f"adr/{path.name}" for path in decisions]})
     return config
@@ -73,12 +74,11 @@ def _listed(entry: str | list[Any] | dict[str, Any]) -> Iterator[str]:
 
 
 def _pages() -> dict[str, str]:
-    """Return the expanded Markdown of each page and notebook, by its path in docs/."""
+    """Return the Markdown of each page and notebook, by its path in docs/."""
     names = (path.relative_to(pages.DOCS).as_posix() for path in sorted(pages.DOCS.rglob("*.md")))
-    texts = {name: pages.expanded(name) for name in names}
+    texts = {name: pages.for_the_site(pages.read(name), name) for name in names}
     for path in pages.DOCS.glob("notebooks/*.ipynb"):
-        name = f"notebooks/{path.stem}.md"
-        texts[name] = pages.expand(listings.notebook(path), name)
+        texts[f"notebooks/{path.stem}.md"] = listings.notebook(path)
     return texts
 
 

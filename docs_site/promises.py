@@ -4,7 +4,9 @@ has passed.
 The searches take minutes, so their results are stored. `python -m docs_site.promises` runs promise_records.py.
 """
 
+import re
 import sys
+from functools import cache
 from html import escape
 
 from backend.demos import counterexamples, passed_searches
@@ -26,11 +28,15 @@ def meanings() -> str:
     return table(("promise", "when it applies"), [(f"`{p}`", plain(MEANINGS[p])) for p in Promise])
 
 
-def overview() -> str:
-    """Return the table of protocols and promises. Each "no" and each assumption links to its counterexample."""
-    rows = [[_name(spec), _assumes(spec), *(_makes(spec, p) for p in Promise)] for spec in SPECS]
+def overview(*, live: bool = False) -> str:
+    """Return the table of protocols and promises. Each "no" and each assumption links to its counterexample.
+
+    If `live`, the links open the runs in the web UI. Otherwise they lead to the runs' descriptions in `weaknesses`.
+    """
+    rows = [[_name(x), _assumes(x, live), *(_makes(x, p, live) for p in Promise)] for x in SPECS]
     columns = ["protocol", "assumes", *(promise.replace("-", " ") for promise in Promise)]
-    return f'<div class="promises" markdown>\n\n{table(columns, rows)}\n\n</div>'
+    text = table(columns, rows)
+    return blocks('<div class="promises" markdown>', text, "</div>") if live else text
 
 
 def deadlines() -> str:
@@ -56,17 +62,19 @@ def bounds() -> str:
     return table(("protocol", "search", "bounds", "cases", "states"), rows)
 
 
-def weaknesses() -> str:
+def weaknesses(*, live: bool = False) -> str:
     """For each protocol its assumptions and the promises that it does not make: the reason, and the run in words."""
     return blocks(
-        *(section(f"### {spec.title}", _assumptions(spec), _weaknesses(spec)) for spec in BUILT_IN.values())
+        *(section(f"### {x.title}", _assumptions(x, live), _weaknesses(x, live)) for x in BUILT_IN.values())
     )
 
 
-def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample:
-    """The stored case, simulated again. Raises LookupError if there is none, or if it does not fail as stored."""
-    found = replayed(spec, limit)
-    if found and found == counterexamples.stored(spec, limit):
+@cache
+def stored(name: str, limit: Limit, *, replay: bool) -> Counterexample:
+    """Return the stored case. Raises LookupError if there is none, or if its replay does not fail as stored."""
+    spec = BUILT_IN[name]
+    found = counterexamples.stored(spec, limit)
+    if found and (not replay or found == replayed(spec, limit)):
         return found
     command = f"python -m docs_site.promises {spec.name} --only runs"
     raise LookupError(f"no stored run of {spec.name} shows its limit {limit}; run `{command}`")
@@ -76,17 +84,17 @@ def _name(spec: ProtocolSpec) -> str:
     return f"[{plain(spec.title)}](systems/{spec.name}.md)"
 
 
-def _assumes(spec: ProtocolSpec) -> str:
+def _assumes(spec: ProtocolSpec, live: bool) -> str:
     """Return the table cell with a protocol's assumptions and the parameters that its promises need."""
-    links = [_link(a.upper(), stored(spec, a)) for a in spec.promised.assumptions]
+    links = [_link(a.upper(), spec, a, live) for a in spec.promised.assumptions]
     return ", ".join(links + [f"`{name}` = {value}" for name, value in spec.promised_with.items()]) or "–"
 
 
-def _makes(spec: ProtocolSpec, promise: Promise) -> str:
+def _makes(spec: ProtocolSpec, promise: Promise, live: bool) -> str:
     """Return "yes" if the protocol makes this promise, or else a link "no" to the counterexample."""
     if promise not in spec.promised.weaknesses:
         return "yes"
-    return _link("no" + RECONSTRUCTED * (promise in spec.promised.reconstructed), stored(spec, promise))
+    return _link("no" + RECONSTRUCTED * (promise in spec.promised.reconstructed), spec, promise, live)
 
 
 def _search(search: PassedSearch) -> list[str]:
@@ -95,14 +103,15 @@ def _search(search: PassedSearch) -> list[str]:
     return [plain(search.title.lower()), bounds, f"{search.cases:,}", f"{search.states:,}"]
 
 
-def _assumptions(spec: ProtocolSpec) -> str:
+def _assumptions(spec: ProtocolSpec, live: bool) -> str:
     rows = [
-        (plain(ASSUMED[a]), plain(reason), _run(spec, a)) for a, reason in spec.promised.assumptions.items()
+        (plain(ASSUMED[a]), plain(reason), _run(spec, a, live))
+        for a, reason in spec.promised.assumptions.items()
     ]
     return table(("assumption", "reason", "counterexample without it"), rows)
 
 
-def _weaknesses(spec: ProtocolSpec) -> str:
+def _weaknesses(spec: ProtocolSpec, live: bool) -> str:
     rows = [
         (
             f"`{promise}`",
@@ -110,7 +119,7 @@ def _weaknesses(spec: ProtocolSpec) -> str:
             if promise in spec.promised.reconstructed
             else "the published protocol",
             plain(reason),
-            _run(spec, promise),
+            _run(spec, promise, live),
         )
         for promise, reason in spec.promised.weaknesses.items()
         if spec.services
@@ -118,13 +127,17 @@ def _weaknesses(spec: ProtocolSpec) -> str:
     return table(("promise that is not made", "comes from", "reason", "counterexample"), rows)
 
 
-def _run(spec: ProtocolSpec, limit: Limit) -> str:
-    """Return the description of a limit's counterexample, with a link that opens it."""
-    found = stored(spec, limit)
-    return f"{plain(found.sentence())} {_link('Open', found)}"
+def _run(spec: ProtocolSpec, limit: Limit, live: bool) -> str:
+    """Return the description of a limit's counterexample, and if `live` a link that opens it."""
+    description = plain(stored(spec.name, limit, replay=live).sentence())
+    return f"{description} {_link('Open', spec, limit, live)}" if live else description
 
 
-def _link(text: str, found: Counterexample) -> str:
+def _link(text: str, spec: ProtocolSpec, limit: Limit, live: bool) -> str:
+    if not live:
+        anchor = re.sub(r"[^\w -]", "", spec.title).lower().replace(" ", "-")
+        return f"[{text}](#{anchor})"
+    found = stored(spec.name, limit, replay=True)
     return f'<a href="{PROGRAM}#{found.link()}" title="{escape(found.sentence())}">{text}</a>'
 
 

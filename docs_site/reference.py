@@ -7,7 +7,7 @@ from types import NoneType
 from typing import get_args, get_origin
 
 from docs_site.field_table import Links, Model, default, fields, meaning, models
-from docs_site.markup import blocks, plain, table
+from docs_site.markup import anchored, blocks, plain, table
 from docs_site.typed_dicts import as_model
 from engine.commands.node_command import NodesByRole
 from engine.radios.mac_choice import MacChoice
@@ -129,7 +129,7 @@ def _report_tables(model: Model, path: str, described: set[str] | None = None) -
             links[inner] = f"see [`{name}`](#{anchor})"
             if anchor not in described:
                 described.add(anchor)
-                heading = f"### `{inner_path}` {{#{anchor}}}"
+                heading = anchored("###", f"`{inner_path}`", anchor)
                 sections.append(
                     blocks(heading, _summary(inner), _report_tables(inner, inner_path, described))
                 )

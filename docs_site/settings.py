@@ -1,15 +1,9 @@
-"""Generates the table in docs/settings.md from the declarations of the settings: `python -m docs_site.settings`.
-
-The table is committed, so that an operator can read and search it in a clone without building the manual.
-"""
+"""Generates the table in docs/settings.md from the declarations of the settings."""
 
 from pydantic.fields import FieldInfo
 
-from backend.settings import PREFIX, ROOT, Settings
+from backend.settings import PREFIX, Settings
 from docs_site.markup import plain, sentence, table
-
-PAGE = ROOT / "docs" / "settings.md"
-MARK = "<!-- python -m docs_site.settings writes this table -->"
 
 
 def reference() -> str:
@@ -26,8 +20,3 @@ def _default(field: FieldInfo) -> str:
     if isinstance(field.default, int | float):
         return f"{field.default:.12g}"
     return f"`{field.default}`" if isinstance(field.default, str) and field.default else ""
-
-
-if __name__ == "__main__":
-    introduction = PAGE.read_text("utf-8").partition(MARK)[0]
-    PAGE.write_text(f"{introduction}{MARK}\n\n{reference()}\n", "utf-8")

@@ -1,23 +1,21 @@
-"""Generates a page for each built-in protocol, from its declaration and the docstring of its module.
-
-The pages are tracked (see tracked.py). The parts that open the web UI, and the long tables, are markers in those pages,
-which only the built manual fills in.
-"""
+"""Generates the page of each built-in protocol, from its declaration and the docstring of its module."""
 
 import sys
+from collections.abc import Callable
 from functools import cache
 from html import escape
 from types import ModuleType
+from typing import Any
 
 from backend import demos, examples
 from docs_site import algorithms, demo, docstring, figures, references
 from docs_site.families import FROM_S, NOTES, document, heading
-from docs_site.markup import SITE, WRITTEN_BY, blocks, card, cards, plain, section, table
+from docs_site.markup import SITE, blocks, card, cards, plain, section, table
 from engine.core.contents import argument_names
 from engine.core.declare import Derived, Field, Layer, Message, Param, ProtocolSpec, fields
-from engine.core.profile import SUMMARIES
+from engine.core.profile import SUMMARIES, Family
 from engine.core.promises import ASSUMED
-from engine.registry import BUILT_IN, PROTOCOLS, families, profile_of
+from engine.registry import BUILT_IN, families, profile_of
 
 AXES = {
     "slot": "neighbours",
@@ -28,15 +26,6 @@ AXES = {
     "node": "nodes",
 }
 """All other axes are a number, or the name of a parameter."""
-_ONLY_IN_A_CLONE = (
-    '<p class="only-in-clone" data-search-exclude>The built manual adds examples, messages, state and'
-    " parameters.</p>"
-)
-
-
-def pages() -> dict[str, str]:
-    """Return the Markdown of each page by its path."""
-    return {_path(name): page(spec) for name, spec in BUILT_IN.items()}
 
 
 def navigation() -> list[dict[str, list[str]]]:
@@ -45,24 +34,55 @@ def navigation() -> list[dict[str, list[str]]]:
 
 
 def overview() -> str:
-    """All systems with their pictures."""
+    """Return a list of the protocols of each family."""
+
+    def item(spec: ProtocolSpec) -> str:
+        return f"- [{plain(spec.title)}]({SITE}{_path(spec.name)}): {plain(spec.summary)}"
+
+    return blocks(
+        "> The built manual shows these pictures. Here, each protocol has only its summary.",
+        _by_family(lambda specs: "\n".join(map(item, specs)), {}),
+    )
+
+
+def pictures() -> str:
+    """Return a card with a picture for each protocol, by family."""
+    return _by_family(lambda specs: cards(_card(spec.name) for spec in specs), NOTES)
+
+
+def _by_family(listed: Callable[[list[ProtocolSpec]], str], notes: dict[Family, str]) -> str:
     sections = []
     for family, specs in families().items():
-        summary = f"{SUMMARIES[family]} {NOTES.get(family, '')}".strip()
-        sections.append(section(f"### {heading(family)}", summary, cards(_card(spec.name) for spec in specs)))
+        text = f"{SUMMARIES[family]} {notes.get(family, '')}".strip()
+        sections.append(section(f"### {heading(family)}", text, listed(specs)))
     return blocks(*sections)
 
 
-def sources() -> str:
-    """The source of each protocol, for a page in the folder of their pages."""
-    rows = [(f"[{plain(spec.title)}]({name}.md)", plain(spec.source)) for name, spec in BUILT_IN.items()]
-    return table(("protocol", "source"), rows)
+def papers() -> str:
+    """Return the short names of the publications, and the source of each protocol."""
+    rows = [(f"[{plain(x.title)}]({SITE}{_path(x.name)})", plain(x.source)) for x in BUILT_IN.values()]
+    return blocks(references.short_names(), table(("protocol", "source"), rows))
 
 
-def page(spec: ProtocolSpec) -> str:
-    """The page of one system."""
+def summary(name: str) -> str:
+    """Return a protocol's summary, and the line that stands for its demo in the repository."""
+    return blocks(
+        plain(BUILT_IN[name].summary),
+        "> The built manual shows a run here. To watch this protocol, [start Ringcast](../install.md), and choose"
+        f" {plain(BUILT_IN[name].title)} in the web UI.",
+    )
+
+
+def summary_with_demo(name: str) -> str:
+    """Return a protocol's summary, and the picture of its demo, which opens the run."""
+    return blocks(f'<p class="lead">{escape(BUILT_IN[name].summary, quote=False)}</p>', played(name).figure())
+
+
+def description(name: str) -> str:
+    """Return the facts about a protocol, its algorithm, its limits and the figures of its paper."""
+    spec = BUILT_IN[name]
     module = _module(spec)
-    description = docstring.read(module.__doc__ or "")
+    text = docstring.read(module.__doc__ or "")
     file = module.__name__.replace(".", "/") + ".py"
     profile = profile_of(spec)
     facts = {
@@ -77,34 +97,38 @@ def page(spec: ProtocolSpec) -> str:
     assumes = [*profile.assumes, *(f"{ASSUMED[a]} {reason}" for a, reason in declared)]
     stack = table(("layer", "what it does"), [(plain(x.title), plain(x.summary)) for x in spec.layers[::-1]])
     return blocks(
-        f"# {spec.title}",
-        WRITTEN_BY,
-        f'<p class="lead">{escape(spec.summary, quote=False)}</p>',
-        f"<!-- generated: protocol-demo {spec.name} -->",
         "\n".join(f"- **{term}:** {value}" for term, value in facts.items()),
-        section("## How it works", plain(profile.how), stack, *description.algorithm),
+        section("## How it works", plain(profile.how), stack, *text.algorithm),
         section("## From the paper to the code", algorithms.steps(spec.name)),
         section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in assumes)),
-        section("## Errata and deviations", *description.deviations),
-        section("## Weaknesses", *description.weaknesses),
+        section("## Errata and deviations", *text.deviations),
+        section("## Weaknesses", *text.weaknesses),
         section("## The paper's figures", figures.summary(spec.name)),
-        _ONLY_IN_A_CLONE,
-        f"<!-- generated: protocol-details {spec.name} -->",
     )
 
 
-def demo_figure(name: str) -> str:
-    """Return the picture of a protocol's demo, which opens the run."""
-    return played(name).figure()
+def runs(name: str, *, live: bool = False) -> str:
+    """Return the section that lists a protocol's demos and examples. If `live`, their titles open them in the web UI."""
+    own = demos.of(BUILT_IN[name])
+    items = [
+        (_opening(title, run.scenario, run.from_s) if live else f"*{title}* in the web UI", run.look_for)
+        for title, run in (("Show me", own.show), ("Break it", own.break_it))
+        if run
+    ]
+    for x in examples.listed(sweeps=False):
+        scenario, from_s = examples.scenario(x.name), examples.from_s(x.name)
+        if scenario["protocol"]["name"] == name:
+            link = _opening(x.title, scenario, from_s) if live else demo.file_link(x.name, x.title)
+            items.append((link, x.summary))
+    return section("## Examples", "\n".join(f"- {link}. {plain(text)}" for link, text in items))
 
 
 def details(name: str) -> str:
-    """Return the sections with a protocol's examples, messages, state and parameters."""
-    spec = PROTOCOLS[name]
+    """Return the sections with a protocol's messages, state and parameters."""
+    spec = BUILT_IN[name]
     layers = spec.layers[::-1]
     messages = [_message(m) for m in spec.messages if m.shape != "local"]
     return blocks(
-        section("## Examples", _examples(spec)),
         section("## Messages", table(("message", "meaning", "fields"), messages)),
         section(
             "## State",
@@ -124,7 +148,7 @@ def details(name: str) -> str:
 @cache
 def played(name: str) -> demo.Demo:
     """Simulate a protocol in the scenario of its family, and return the demo."""
-    return demo.play(document(PROTOCOLS[name]), FROM_S)
+    return demo.play(document(BUILT_IN[name]), FROM_S)
 
 
 def _path(name: str) -> str:
@@ -132,7 +156,7 @@ def _path(name: str) -> str:
 
 
 def _card(name: str) -> str:
-    spec, run = PROTOCOLS[name], played(name)
+    spec, run = BUILT_IN[name], played(name)
     return card(f"{SITE}systems/{name}.html", run.picture, spec.title, spec.summary, run.result)
 
 
@@ -144,20 +168,8 @@ def _module(spec: ProtocolSpec) -> ModuleType:
     return next(module for module in modules if any(value is spec for value in vars(module).values()))
 
 
-def _examples(spec: ProtocolSpec) -> str:
-    """Return a Markdown list of links to the protocol's demos and examples."""
-    own = demos.of(spec)
-    items = [
-        f'- <a href="{demo.href(run.scenario, run.from_s)}">{title}</a>. {plain(run.look_for)}'
-        for title, run in (("Show me", own.show), ("Break it", own.break_it))
-        if run
-    ]
-    for example in examples.listed(sweeps=False):
-        scenario = examples.scenario(example.name)
-        if scenario["protocol"]["name"] == spec.name:
-            href = demo.href(scenario, examples.from_s(example.name))
-            items.append(f'- <a href="{href}">{plain(example.title)}</a>. {plain(example.summary)}')
-    return "\n".join(items)
+def _opening(title: str, scenario: dict[str, Any], from_s: float) -> str:
+    return f'<a href="{demo.href(scenario, from_s)}">{plain(title)}</a>'
 
 
 def _message(message: Message) -> tuple[str, ...]:

@@ -1,40 +1,61 @@
-"""Writes the generated text that is tracked, so that it can be read in a clone: `python -m docs_site.tracked`.
-
-These are the pages of the protocols, the figures and the verdicts, the winner maps, and the citations in CITATION.cff and
-the web UI. The built manual reads the pages like any written page. A test compares them with what this module writes.
-"""
+"""Writes the generated parts of the manual's pages, and the citations in CITATION.cff and the web UI."""
 
 import json
+import sys
+from argparse import ArgumentParser
 from pathlib import Path
 
 from backend.settings import ROOT
-from docs_site import figures, references, systems, verdicts, winner_maps
-from docs_site.markup import WRITTEN_BY, blocks
+from docs_site import pages, references
+from docs_site.markup import blocks
+from engine.core.declare import ProtocolSpec
+from engine.registry import BUILT_IN
 
-DOCS = ROOT / "docs"
-_NOTICE = WRITTEN_BY.removeprefix("<!-- ").removesuffix(" -->")
+COMMAND = "python -m docs_site.tracked"
+_NOTICE = f"Written by `{COMMAND}`. Do not edit the text below."
+_CFF = ROOT / "CITATION.cff"
+_TYPESCRIPT = ROOT / "frontend" / "src" / "palette" / "citation.gen.ts"
+_PROTOCOL_PAGES = {pages.DOCS / "systems" / f"{name}.md": spec for name, spec in BUILT_IN.items()}
 
 
-def generate() -> dict[Path, str]:
-    """Return the text of each file."""
-    overview, citation = DOCS / "systems" / "README.md", ROOT / "CITATION.cff"
-    texts = {DOCS / name: text for name, text in (systems.pages() | figures.pages()).items()}
-    texts[DOCS / verdicts.PAGE] = verdicts.page()
-    texts[winner_maps.PAGE] = winner_maps.page()
-    texts[overview] = blocks(_up_to(WRITTEN_BY, overview), references.short_names(), systems.sources())
-    texts[citation] = f"{_up_to(f'# {_NOTICE}', citation)}\n{references.cff()}"
-    texts[ROOT / "frontend" / "src" / "palette" / "citation.gen.ts"] = (
-        f"// {_NOTICE}\nexport const CITATION = {json.dumps(references.psvr_text(), ensure_ascii=False)}"
+def files() -> list[Path]:
+    """Return all files that may have generated text, including the missing page of a new protocol."""
+    return sorted({*pages.DOCS.rglob("*.md"), *_PROTOCOL_PAGES, _CFF, _TYPESCRIPT})
+
+
+def current(path: Path) -> str:
+    """Return the text that one of the files should have. Raises ManualError."""
+    if path == _TYPESCRIPT:
+        citation = json.dumps(references.psvr_text(), ensure_ascii=False)
+        return f"// {_NOTICE}\nexport const CITATION = {citation}\n"
+    text = path.read_text("utf-8") if path.exists() else _new_page(_PROTOCOL_PAGES[path])
+    if path == _CFF:
+        return f"{text[: text.index(_NOTICE)]}{_NOTICE}\n{references.cff()}\n"
+    return pages.refreshed(text, path.relative_to(pages.DOCS).as_posix())
+
+
+def _new_page(spec: ProtocolSpec) -> str:
+    parts = ("protocol-summary", "protocol", "protocol-examples", "protocol-details")
+    return blocks(f"# {spec.title}", *(pages.marked(f"{part} {spec.name}") for part in parts)) + "\n"
+
+
+def main(arguments: list[str] | None = None) -> None:
+    """Run the command. It leaves a file untouched if its text is current."""
+    parser = ArgumentParser(prog=COMMAND, description=__doc__)
+    parser.add_argument(
+        "pages", metavar="PAGE", nargs="*", type=Path, help="such as docs/python.md (default: all files)"
     )
-    return {path: f"{text}\n" for path, text in texts.items()}
-
-
-def _up_to(marker: str, path: Path) -> str:
-    """Return the written beginning of a file, including the marker after which its text is generated."""
-    text = path.read_text("utf-8")
-    return text[: text.index(marker)] + marker
+    chosen, known = parser.parse_args(arguments).pages, files()
+    if unknown := [str(path) for path in chosen if path.resolve() not in known]:
+        parser.error(f"not a page of the manual: {', '.join(unknown)}; give a path such as docs/python.md")
+    for path in [path.resolve() for path in chosen] or known:
+        try:
+            text = current(path)
+        except pages.ManualError as error:
+            sys.exit(str(error))
+        if not path.exists() or text != path.read_text("utf-8"):
+            path.write_text(text, "utf-8", newline="\n")
 
 
 if __name__ == "__main__":
-    for path, text in generate().items():
-        path.write_text(text, "utf-8", newline="\n")
+    main()

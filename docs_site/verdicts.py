@@ -5,10 +5,9 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from backend.settings import ROOT
-from docs_site.markup import WRITTEN_BY, blocks, plain, table
+from docs_site.markup import blocks, plain, table
 from ringcast.research.figures import FIGURES
 
-PAGE = "figures/verdicts.md"
 PAPERS = {"psvr": "PSVR", "ringps": "RingPS", "hash": "Hash", "spine": "SPINE", "mft": "MFT-PubSub"}
 """By how the names of their figures begin."""
 MEANINGS = {
@@ -94,8 +93,8 @@ def headline() -> str:
     return totals((x for x in claims_in() if x.paper), "the papers' claims")
 
 
-def page() -> str:
-    """Return the page with a row for each claim: the papers' claims by paper, and then our own claims."""
+def overview() -> str:
+    """Return the table with a row for each claim: the papers' claims by paper, and then our own claims."""
     claims, rows = claims_in(), []
     for paper, title in [*PAPERS.items(), (None, "")]:
         group = [x for x in claims if x.paper == paper]
@@ -108,8 +107,6 @@ def page() -> str:
         rows += [("", f'<a id="{paper or "own"}" class="group"></a>{heading}'), *map(_row, group)]
     groups = " · ".join(f"[{title}](#{key})" for key, title in (PAPERS | {"own": "Our own claims"}).items())
     return blocks(
-        "# All verdicts",
-        WRITTEN_BY,
         f"**{headline()}** Each claim links to its plot, its measurements and the cause of any difference."
         " We compared with the papers' texts and captions, not with their plots, and"
         " [we chose the thresholds](README.md#how-claims-are-judged).",

@@ -1,21 +1,15 @@
-"""Writes the tables of the winner maps into the comparison of the protocols, from the stored verdicts."""
+"""Generates the tables of the winner maps in the comparison of the protocols, from the stored verdicts."""
 
 from backend import examples
-from backend.settings import ROOT
 from docs_site.markup import blocks, table
 from ringcast.research import winner_maps as maps
 
-PAGE = ROOT / "docs" / "comparison.md"
-BEGIN = "<!-- `python -m docs_site.tracked` writes the maps. Do not edit them. -->"
-END = "<!-- End of the maps. -->"
 _RADIOS = {maps.IDEAL: "ideal", maps.IEEE: "802.15.4"}
 
 
-def page() -> str:
-    """The page with current tables between BEGIN and END."""
-    text = PAGE.read_text("utf-8")
-    before, after = text[: text.index(BEGIN)], text[text.index(END) :]
-    return before + blocks(BEGIN, *map(_map, maps.MAPS), after.rstrip())
+def tables() -> str:
+    """Return all maps."""
+    return blocks(*map(_map, maps.MAPS))
 
 
 def _map(name: str) -> str:

@@ -11,7 +11,7 @@ from backend.live.wire.base import Strict
 from backend.live.wire.unions import CLIENT, ServerMessage
 from docs_site import field_table
 from docs_site.field_table import Model
-from docs_site.markup import blocks, plain, table
+from docs_site.markup import anchored, blocks, plain, table
 from docs_site.typed_dicts import as_model
 from engine.run.measure.link_losses import LinkLosses, LossyLink
 from engine.run.measure.recovery_reading import RecoveryReading
@@ -58,7 +58,7 @@ def _anchor(model: Model) -> str:
 def _section(model: Model, links: field_table.Links) -> str:
     fields = {name: field for name, field in model.model_fields.items() if name != "type"}
     rows = [(f"`{name}`", _meaning(model, field, links)) for name, field in fields.items()]
-    heading = f"### {_title(model)} {{#{_anchor(model)}}}"
+    heading = f"### {_title(model)}" if _type(model) else anchored("###", _title(model), _anchor(model))
     return blocks(heading, plain(model.__doc__ or ""), table(("field", "meaning"), rows))
 
 

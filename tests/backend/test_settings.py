@@ -51,7 +51,7 @@ def test_the_default_data_folder_follows_xdg_data_home_if_that_is_absolute(
 
 def test_the_manual_lists_every_setting_with_its_default() -> None:
     doc = (ROOT / "docs" / "settings.md").read_text("utf-8")
-    assert reference() in doc, "run `python -m docs_site.settings`"
+    assert reference() in doc, "run `python -m docs_site.tracked docs/settings.md`"
     for name, field in Settings.model_fields.items():
         row = next(
             (

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from docs_site.pages import expanded
+from docs_site.pages import read
 from tools.console import ROOT
 
 PROMISED = (ROOT / "tests" / "released" / "documented-names.txt").read_text("utf-8")
@@ -20,7 +20,7 @@ PROMISED = (ROOT / "tests" / "released" / "documented-names.txt").read_text("utf
 )
 def test_the_guide_shows_every_promised_member(page: str, owner: str) -> None:
     names = set(re.findall(rf"^{owner}\.(\w+)$", PROMISED, re.MULTILINE))
-    text = expanded(page)
+    text = read(page)
     assert names
     assert names <= set(re.findall(r"`(?:self\.|net\.)?(\w+)", text))
     assert "|  |" not in text, "a member has no docstring"

@@ -16,7 +16,7 @@ from backend.lessons.subjects import SUBJECTS, subject_of
 from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, pages, project, promises
 from docs_site.__main__ import build
-from docs_site.markup import SITE, plain
+from docs_site.markup import plain
 from engine.core.declare import Derived, fields
 from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
@@ -81,7 +81,7 @@ def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
     by_subject = sorted(lessons.titles(), key=lambda title: list(SUBJECTS).index(subject_of(title.name)))
     assert linked == [title.name for title in (*by_subject, *lessons.exercise_titles())]
-    assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
+    assert set(re.findall(r"\n## (.+)", "".join(map(figures.of_paper, figures.PAPERS)))) == set(FIGURES)
 
 
 def verdicts_of(pattern="*"):
@@ -188,45 +188,6 @@ def test_the_build_refuses_to_replace_a_folder(tmp_path, name):
     with pytest.raises(pages.ManualError, match=f"{name} already exists"):
         build(tmp_path / "site", strict=True)
     assert sorted(tmp_path.rglob("*")) == [mine.parent, mine]
-
-
-def test_every_generated_part_is_on_a_page():
-    """Other tests check a part's text without its page."""
-    written = "".join(path.read_text("utf-8") for path in pages.DOCS.rglob("*.md"))
-    assert set(re.findall(r"^<!-- generated: (\S+)", written, re.MULTILINE)) >= set(pages.PARTS)
-
-
-def test_a_marker_is_replaced_by_its_part_with_links_relative_to_the_page(monkeypatch):
-    monkeypatch.setitem(pages.PARTS, "link", lambda page, text: f'<a href="{SITE}{page}">{text}</a>')
-    text = "`one\n\n<!-- generated: link tour.html Tour -->\n\ntwo`"
-    assert pages.expand(text, "adr/a.md") == '`one\n\n<a href="../tour.html">Tour</a>\n\ntwo`'
-
-
-@pytest.mark.parametrize(
-    ("text", "problem"),
-    [
-        ("<!-- generated: licenses -->", "there is no part 'licenses'"),
-        ("<!-- genrated: licences -->", "was not expanded"),
-        ("<!--Generated licences-->", "was not expanded"),
-        ("<!-- generated: licences --> ", "was not expanded"),
-        ("    <!-- generated: licences -->", "was not expanded"),
-        ("`a` <!-- generated: licences --> `b`", "was not expanded"),
-        ("```\na\n```\n <!-- generated: licences -->\n```\nb\n```", "was not expanded"),
-        ("<!-- generated: nested -->", "<!-- generated: licences --> was not expanded"),
-    ],
-)
-def test_a_marker_that_cannot_be_expanded_is_an_error(monkeypatch, text, problem):
-    monkeypatch.setitem(pages.PARTS, "nested", lambda: "<!-- generated: licences -->")
-    with pytest.raises(pages.ManualError, match=f"^a.md: .*{problem}"):
-        pages.expand(f"# Title\n\n{text}\n", "a.md")
-
-
-@pytest.mark.parametrize(
-    "text",
-    ["Write `<!-- generated: NAME -->`.", "````md\n```\n<!-- generated: NAME -->\n````", "<!-- a remark -->"],
-)
-def test_a_quoted_marker_and_an_ordinary_comment_are_text(text):
-    assert pages.expand(text, "a.md") == text
 
 
 def test_a_page_outside_the_navigation_and_an_entry_without_a_page_are_errors():

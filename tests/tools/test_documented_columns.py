@@ -9,7 +9,7 @@ import pandas as pd
 import pytest
 
 import ringcast
-from docs_site.pages import expanded
+from docs_site.pages import read
 from engine.registry import PROTOCOLS
 from engine.run.measure import live_metric_types
 from engine.run.measure.metrics import METRICS
@@ -31,9 +31,9 @@ def missing(names, text):
 def test_the_manual_names_every_column_of_the_tables_of_a_run():
     run = ringcast.run(topology={"kind": "line", "n": 2}, protocol="psvr", duration_s=1)
     for table in (run.deliveries, run.misses, run.costs, run.publications, run.messages):
-        assert missing(table, expanded("python.md")) == []
-    assert missing(run.radio_use, expanded("reference.md")) == []
-    assert missing(run.over_time(), expanded("sweep-reference.md") + expanded("python.md")) == []
+        assert missing(table, read("python.md")) == []
+    assert missing(run.radio_use, read("reference.md")) == []
+    assert missing(run.over_time(), read("sweep-reference.md") + read("python.md")) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
@@ -42,23 +42,22 @@ def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
     rows = pd.DataFrame({name: [0] for name in columns})
     summary = _statistics.summary(sweep, rows, ["delivery_ratio"], lambda *_: None)
     differences = _statistics.differences(sweep, rows, ["delivery_ratio"])
-    manual = expanded("sweep-reference.md") + expanded("sweep-documents.md")
+    manual = read("sweep-reference.md") + read("sweep-documents.md")
     assert missing({*columns, *summary, *differences} - axes, manual) == []
 
 
 def test_the_manual_names_every_metric_of_every_protocol():
     names = {name for metric in METRICS for spec in PROTOCOLS.values() for name in metric.names(spec)}
-    assert missing(sorted(names), expanded("sweep-reference.md")) == []
+    assert missing(sorted(names), read("sweep-reference.md")) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():
     assert (
-        missing([name for table in TABLES.values() for name in table.types], expanded("sweep-reference.md"))
-        == []
+        missing([name for table in TABLES.values() for name in table.types], read("sweep-reference.md")) == []
     )
 
 
 @pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])
 def test_the_manual_names_every_field_of_the_metrics_of_a_session(name):
-    section = expanded("api.md").split("### Metrics of a session")[1].split("\n#")[0]
+    section = read("api.md").split("### Metrics of a session")[1].split("\n#")[0]
     assert missing(getattr(live_metric_types, name).__annotations__, section) == []

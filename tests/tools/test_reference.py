@@ -22,10 +22,9 @@ from engine.scenario.scenario import load_scenario
 from engine.scenario.schemas import schema
 from tests.engine.run.measure import measuring
 from tests.engine.run.measure.test_radio_budget import one_percent
-from tools.console import ROOT
 
-WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")
-PAGE = pages.expanded("reference.md")
+WRITTEN = pages.written(pages.read("reference.md"))
+PAGE = pages.for_the_site(pages.read("reference.md"), "reference.md")
 
 
 def sections(markdown):

@@ -1,4 +1,4 @@
-"""Tests that the manual can be read in a clone: its generated pages are current, and its links have tracked targets."""
+"""Tests that the manual can be read in a clone: its generated text is current, and its links have tracked targets."""
 
 import json
 import posixpath
@@ -8,8 +8,9 @@ from urllib.parse import unquote, urlsplit
 
 import pytest
 
-from docs_site import tracked
-from docs_site.markup import WRITTEN_BY, plain
+from docs_site import pages, tracked
+from docs_site.markup import SITE, plain
+from engine.registry import BUILT_IN
 from tools.console import ROOT
 
 CODE = re.compile(r"^ *(`{3,}).*?^ *\1|`[^`\n]*`", re.MULTILINE | re.DOTALL)
@@ -49,19 +50,95 @@ def test_each_form_of_a_link_is_checked(form):
         assert broken_links("docs/a.md", f"`{form.format(bad)}`\n```\n{form.format(bad)}\n```", files) == []
 
 
-def test_the_tracked_generated_files_are_current():
-    texts = tracked.generate()
-    stale = [path for path, text in texts.items() if not path.exists() or path.read_text("utf-8") != text]
-    assert stale == [], "Run `python -m docs_site.tracked`."
-    marked = {path for path in tracked.DOCS.rglob("*.md") if WRITTEN_BY in path.read_text("utf-8")}
-    assert marked <= texts.keys(), "Delete the pages that are no longer generated."
+@pytest.mark.parametrize("name", [path.relative_to(ROOT).as_posix() for path in tracked.files()])
+def test_the_generated_text_is_current(name):
+    path = ROOT / name
+    is_current = path.exists() and path.read_text("utf-8") == tracked.current(path)
+    assert is_current, f"{name} is out of date. Run `{tracked.COMMAND} {name}`."
+
+
+def test_every_generated_part_is_on_a_page():
+    """Other tests check a part's text without its page."""
+    manual = "".join(path.read_text("utf-8") for path in pages.DOCS.rglob("*.md"))
+    assert set(re.findall(r"^<!-- generated: (\S+)", manual, re.MULTILINE)) == set(pages.PARTS)
+    assert set(pages.ON_THE_SITE) <= set(pages.PARTS)
+
+
+def test_each_protocols_page_has_its_title():
+    titles = {name: pages.read(f"systems/{name}.md").partition("\n")[0] for name in BUILT_IN}
+    assert titles == {name: f"# {spec.title}" for name, spec in BUILT_IN.items()}
+
+
+STALE = "`one\n\n<!-- generated: link tour.md Tour -->\nstale\n<!-- /generated -->\n\ntwo`\n"
+
+
+@pytest.fixture
+def link_part(monkeypatch):
+    monkeypatch.setitem(pages.PARTS, "link", lambda page, text: f"[{text}]({SITE}{page})")
+
+
+@pytest.mark.usefixtures("link_part")
+def test_the_command_rewrites_only_the_parts_of_the_given_page_with_relative_links(tmp_path, monkeypatch):
+    monkeypatch.setattr(pages, "DOCS", tmp_path)
+    (tmp_path / "adr").mkdir()
+    given, other = tmp_path / "adr" / "a.md", tmp_path / "b.md"
+    for path in (given, other):
+        path.write_text(STALE, "utf-8")
+    tracked.main([str(given)])
+    assert given.read_text("utf-8") == STALE.replace("stale", "\n[Tour](../tour.md)\n")
+    assert other.read_text("utf-8") == STALE
+
+
+def test_the_command_refuses_a_file_that_is_no_page(capsys):
+    with pytest.raises(SystemExit, match="2"):
+        tracked.main(["docs/gone.md"])
+    assert "not a page of the manual: docs/gone.md" in capsys.readouterr().err
+
+
+@pytest.mark.usefixtures("link_part")
+def test_the_site_shows_the_tracked_text_unless_the_part_has_a_form_for_the_site(monkeypatch):
+    assert pages.for_the_site(STALE, "a.md") == "`one\n\nstale\n\ntwo`\n"
+    monkeypatch.setitem(pages.ON_THE_SITE, "link", lambda page, text: f"{text} is live")
+    assert pages.for_the_site(STALE, "a.md") == "`one\n\nTour is live\n\ntwo`\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("<!-- generated: licenses -->\n<!-- /generated -->", "there is no part 'licenses'"),
+        ("<!-- genrated: licences -->", "marks no part"),
+        ("<!--Generated licences-->", "marks no part"),
+        ("<!-- generated: licences --> \n<!-- /generated -->", "marks no part"),
+        ("    <!-- generated: licences -->\n<!-- /generated -->", "marks no part"),
+        ("`a` <!-- generated: licences --> `b`", "marks no part"),
+        ("```\na\n```\n <!-- generated: licences -->\n```\nb\n```", "marks no part"),
+        ("<!-- /generated -->", "marks no part"),
+        # Without its end, the first part would take the written text with it.
+        (
+            "<!-- generated: role -->\nText\n<!-- generated: licences -->\n<!-- /generated -->",
+            "role --> marks no",
+        ),
+    ],
+)
+@pytest.mark.parametrize("convert", [pages.refreshed, pages.for_the_site])
+def test_a_wrong_marker_is_an_error(convert, text, problem):
+    with pytest.raises(pages.ManualError, match=f"^a.md: .*{problem}"):
+        convert(f"# Title\n\n{text}\n", "a.md")
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Write `<!-- generated: NAME -->`.", "````md\n```\n<!-- generated: NAME -->\n````", "<!-- a remark -->"],
+)
+def test_a_quoted_marker_and_an_ordinary_comment_are_text(text):
+    assert pages.refreshed(text, "a.md") == text
 
 
 @pytest.mark.parametrize("paper", ["psvr", "ringps", "hash", "spine", "mft"])
 @pytest.mark.parametrize("folder", ["systems", "figures"])
 def test_a_papers_pages_show_each_plot_and_each_verdict_on_its_claims(folder, paper):
-    page = (tracked.DOCS / folder / f"{paper}.md").read_text("utf-8")
-    files = list((tracked.DOCS / "figures").glob(f"{paper}-*.verdict.json"))
+    page = (pages.DOCS / folder / f"{paper}.md").read_text("utf-8")
+    files = list((pages.DOCS / "figures").glob(f"{paper}-*.verdict.json"))
     assert files
     for file in files:
         entries = [x for x in json.loads(file.read_text("utf-8")) if x["whose"] == "paper"]

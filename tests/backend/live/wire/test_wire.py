@@ -10,13 +10,11 @@ from backend.catalogue.protocols import Protocol
 from backend.live.wire import binary_frames
 from backend.live.wire.connection import Close
 from backend.live.wire.unions import CLIENT, ServerMessage
-from docs_site import wire
 from engine.registry import describe, protocols
 from tools import gen_wire
 
 SERVER = get_args(get_args(ServerMessage)[0])
-PAGE = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
-DOC = re.sub(r"<!-- generated: wire (\w+) -->", lambda marker: wire.reference(marker[1]), PAGE)
+DOC = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
 SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
 
 
@@ -29,7 +27,7 @@ def test_the_generated_typescript_types_are_up_to_date() -> None:
 @pytest.mark.parametrize("model", [*CLIENT, *SERVER], ids=lambda m: m.__name__)
 def test_the_wire_documentation_mentions_every_message_and_field(model: type[BaseModel]) -> None:
     name = get_args(model.model_fields["type"].annotation)[0]
-    text = SECTIONS.get(f"`{name}` {{#{name}}}")
+    text = SECTIONS.get(f"`{name}`")
     assert text is not None, f"docs/wire.md does not describe {name}"
     for field in model.model_fields:
         if field != "type":
