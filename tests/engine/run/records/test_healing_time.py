@@ -1,8 +1,10 @@
 """Tests the definition of a healing time against a model of the manual's rules, and on every protocol."""
 
 import json
+import re
 from itertools import groupby, product
 from math import inf
+from pathlib import Path
 
 import pytest
 
@@ -13,6 +15,7 @@ from engine.run.measure.live_metrics import live_metrics
 from engine.run.measure.recovery_reading import reading_of
 from engine.run.report import run_report
 from engine.run.run import Run
+from ringcast.cli import main
 from tests.engine.run.measure import metric_cases
 from tests.engine.run.measure.metric_cases import FAULT_S, QUIET_S, row_of
 from tests.engine.support import document_of, long_unless, play, scenario, slow_unless, subscribe
@@ -335,3 +338,15 @@ def test_a_loss_of_all_frames_is_not_chance():
     for loss, by_chance in ((1, False), (0.999, True)):
         run = play(document_of("flooding", LINE, [{"t": 1, "do": "set-loss", "loss": loss}], 3))
         assert run.recoveries.last_fault.by_chance == by_chance
+
+
+@pytest.mark.slow
+def test_the_example_of_the_guide_prints_what_the_guide_shows(tmp_path, monkeypatch, capsys):
+    page = (Path(__file__).parents[4] / "docs" / "stabilisation.md").read_text("utf-8")
+    blocks = dict(re.findall(r"```(\w+)\n(.*?)```", page, re.DOTALL))
+    monkeypatch.chdir(tmp_path)
+    Path("fault.json").write_text(blocks["json"])
+    assert main(["run", "fault.json", "--report", "report.json"]) == 0
+    capsys.readouterr()
+    exec(blocks["python"], {})
+    assert capsys.readouterr().out == blocks["text"]
