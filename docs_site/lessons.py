@@ -10,19 +10,20 @@ from backend.lessons.play import Player
 from backend.lessons.subjects import SUBJECTS
 from docs_site import picture
 from docs_site.markup import PROGRAM, SITE, blocks, card, cards, plain, section, table
+from docs_site.teaching import AIMS, EXERCISE_MINUTES, minutes
 
 _FILES = f"{SITE}../backend/lessons/"
 
 
 def overview() -> str:
-    """Return a list of the lessons of each subject, with links to their files."""
-    found = {
-        x.name: f"- [{number}. {plain(x.title)}]({_FILES}{files(None)[x.name].file}): {plain(x.summary)}"
-        for number, x in enumerate(titles(), 1)
-    }
+    """Return a table of the lessons of each subject, with links to their files."""
+    rows = {}
+    for number, x in enumerate(titles(), 1):
+        file = files(None)[x.name]
+        rows[x.name] = f"[{number}. {plain(x.title)}]({_FILES}{file.file})", AIMS[x.name], str(minutes(file))
     return blocks(
         *(
-            section(f"### {subject}", "\n".join(found[x] for x in names))
+            section(f"### {subject}", table(("lesson", "aim", "minutes"), (rows[x] for x in names)))
             for subject, names in SUBJECTS.items()
         )
     )
@@ -44,8 +45,11 @@ def exercises(*, live: bool = False) -> str:
             return f'<a href="{PROGRAM}#lesson.{name}">{title}</a>'
         return f"[{title}]({_FILES}exercises/{files(None)[name].file})"
 
-    rows = ((link(x.name, plain(x.title)), plain(x.summary), f"`{x.name}`") for x in exercise_titles())
-    return table(("exercise", "task", "name for `--exercise`"), rows)
+    rows = (
+        (link(x.name, plain(x.title)), AIMS[x.name], str(EXERCISE_MINUTES[x.name]), f"`{x.name}`")
+        for x in exercise_titles()
+    )
+    return table(("exercise", "aim", "minutes", "name for `--exercise`"), rows)
 
 
 def measures() -> str:
@@ -60,11 +64,12 @@ def measures() -> str:
 def _card(number: int, path: Path) -> tuple[str, str]:
     """Return the name of a lesson, and its card."""
     file = LessonFile(path.name, path.read_text("utf-8"))
-    challenge = file.steps.pop().title.text
+    duration = f"About {minutes(file)} minutes"
+    file.steps.pop()  # the challenge
     file.steps = list(takewhile(lambda step: step.scenario is None, file.steps))
     player = Player(file)
     lesson, run = player.lesson, player.runs[0]
     drawing = picture.draw(run, run.publications[-1] if run.publications else None)
     return lesson.name, card(
-        f"{PROGRAM}#lesson.{lesson.name}", drawing, f"{number}. {lesson.title}", lesson.summary, challenge
+        f"{PROGRAM}#lesson.{lesson.name}", drawing, f"{number}. {lesson.title}", AIMS[lesson.name], duration
     )
