@@ -1,6 +1,5 @@
 """Tests that the experiment on PSVR's losses simulates the same failures as the sweep of the documented map."""
 
-import csv
 import re
 
 import pytest
@@ -12,8 +11,9 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from ringcast.cli import main
 from ringcast.research import failure_map as failures
-from ringcast.research.equal_terms import NO_FALLBACK, SAME_TREE
+from ringcast.research.equal_terms import SAME_TREE
 from tests.engine.support import long_unless
+from tests.ringcast.research.published_figures import rows_of
 
 
 def test_the_sweep_fails_every_node():
@@ -68,24 +68,18 @@ def test_the_study_of_the_causes_divides_the_same_deliveries_by_renumbering_and_
 
 
 def stored_counts():
-    rows = csv.DictReader((ROOT / "docs/figures/failure-counts.csv").read_text("utf-8").splitlines())
-    return {row["series"]: int(row["mean"]) for row in rows if row["metric"] == "notable_failures"}
-
-
-def test_the_manual_quotes_the_stored_count_of_every_variant():
-    manual, counts = (ROOT / "docs" / "comparison.md").read_text("utf-8"), stored_counts()
-    phrases = {
-        "PSVR": "{} of the 210 [single failures]",
-        "PSVR, faster renewals": "With faster renewals, {} failures do",
-        SAME_TREE: "and {} if PSVR [also has PSVR 2's tree]",
-        NO_FALLBACK: "{} for PSVR 2 without its fallback flooding",
-        "PSVR 2": "fallback flooding and {} with it",
-        "Single tree": "{} for the single tree",
-        "Single tree, same tree": "({} on PSVR 2's tree)",
+    return {
+        x["series"]: int(x["mean"]) for x in rows_of("failure-counts") if x["metric"] == "notable_failures"
     }
-    assert phrases.keys() == counts.keys() == failures.VARIANTS.keys()
-    for label, words in phrases.items():
-        assert words.format(counts[label]) in manual
+
+
+def test_the_manual_quotes_the_stored_results_of_every_variant():
+    manual, counts = (ROOT / "docs" / "comparison.md").read_text("utf-8"), stored_counts()
+    lost = {x["series"]: float(x["mean"]) for x in rows_of("failure-counts") if x["metric"] == "lost_percent"}
+    assert counts.keys() == failures.VARIANTS.keys()
+    for label, count in counts.items():
+        assert f"| {label} | {lost[label]:.1f} | {count} |" in manual
+    assert lost[SAME_TREE] / lost["PSVR"] == pytest.approx(1 / 3, abs=0.02)
 
 
 @pytest.mark.long

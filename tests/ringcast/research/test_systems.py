@@ -239,13 +239,6 @@ def files_of(system):
         ("the tuned single tree at {:.1f}", ("single-tree", "break_even_bare", FIRST, "tuned")),
         ("tuned PSVR at {:.1f}", ("psvr", "break_even_bare", FIRST, "tuned")),
         ("and MFT-PubSub at {:.1f}", ("mft", "break_even_bare")),
-        ("PSVR delivers {:.0f} % and RingPS", ("psvr", "delivered", FILTERED)),
-        ("and RingPS {:.0f} %, as", ("ringps", "delivered", FILTERED)),
-        ("Without selection, they deliver {:.0f} %", ("psvr", "delivered", WEAK)),
-        ("% and {:.0f} %. MFT-PubSub", ("ringps", "delivered", WEAK)),
-        ("PSVR 2 ({:.0f} %)", ("psvr2", "delivered", LOSSY)),
-        ("MFT-PubSub ({:.0f} %)", ("mft", "delivered", LOSSY)),
-        ("AODV ({:.0f} %)", ("aodv", "delivered", LOSSY)),
     ],
 )
 def test_the_manuals_comparison_quotes_the_published_results(words, cell):
@@ -268,6 +261,32 @@ def test_the_published_results_show_full_delivery_for_mpl_and_the_manual_quotes_
 def test_the_published_comparison_has_five_protocols_above_40_percent_delivery_on_lossy_links():
     found = {system for system in SYSTEMS if mean(system, "delivered", LOSSY) > 40}
     assert found == {"mpl", "psvr2", "mft", "flooding", "aodv"}
+
+
+@pytest.mark.parametrize("system", ["psvr", "ringps"])
+def test_link_selection_gives_the_rings_the_deliveries_of_perfect_links(system):
+    assert mean(system, "delivered", WEAK) < 50
+    assert mean(system, "delivered", FILTERED) == pytest.approx(mean(system, "delivered"), abs=2)
+
+
+@pytest.mark.long
+def test_a_warm_up_changes_the_control_overhead_and_the_break_even_rates_as_the_manual_says():
+    grid, overhead, changes = sweep(FIRST), {}, []
+    for point, number in points(FIRST).items():
+        if point.system not in ("psvr", "psvr2", "shen", "single-tree", "flooding", "mft"):
+            continue
+        runs = (grid.run(number * 30 + k) | {"warmup_s": 80} for k in range(30))
+        rows = [play_one(grid.base, run, "compiled", judged=False) for run in runs]
+        per_s = overhead[point[1:3]] = fmean(row["bytes_for.upkeep"] / (row["end_s"] - 80) for row in rows)
+        changes.append(abs(per_s / 36 / mean(point.system, "upkeep", variant=point.variant) - 1))
+    assert f"changes by up to {100 * max(changes):.1f} %" in PAGE
+    cost = {(name, variant): mean(name, "publication", variant=variant) for name, variant in overhead}
+    psvr2, tree = ("psvr2", "default"), ("single-tree", "tuned")
+    for x in (psvr2, tree, ("shen", "tuned"), ("psvr", "tuned"), ("mft", "default")):
+        rate = overhead[x] / (cost["flooding", "default"] - cost[x])
+        assert round(rate, 1) == round(mean(x[0], "break_even_bare", variant=x[1]), 1)
+    rate = (overhead[tree] - overhead[psvr2]) / (cost[psvr2] - cost[tree])
+    assert f"or {rate:.1f} [without the start-up]" in PAGE
 
 
 def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_psvr2():
