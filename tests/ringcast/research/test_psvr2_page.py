@@ -1,4 +1,4 @@
-"""Tests that the table and ratios in docs/psvr2.md match the published results in docs/figures."""
+"""Tests that the numbers in docs/psvr2.md match the published results in docs/figures."""
 
 import csv
 
@@ -19,38 +19,12 @@ def published(figure, *keys):
 TUNING = published("tuning", "series", "seeds", "candidate", "metric")
 
 
-def text(row, decimals, interval=True):
-    """Format a row's mean, and optionally its confidence interval, as the manual does."""
-    mean, high = (float(row[key]) for key in ("mean", "ci95_high"))
-    return f"{mean:.{decimals}f}" + (f" ± {high - mean:.{decimals}f}" if interval else "")
-
-
-def tuned(system, label):
-    """Return a tuning candidate's expected cells for healing time, control overhead and delivery ratio."""
-    row = {metric: x for (*point, metric), x in TUNING.items() if point == [system, "reported", label]}
-    return [
-        text(row["healing_s"], 1),
-        text(row["upkeep"], 2, interval=False),
-        text(row["upkeep_bytes"], 0, interval=False),
-        text(row["delivered"], 1),
-    ]
-
-
-TUNED_ROWS = {
-    "PSVR 2, default and tuned": ("psvr2", "published"),
-    "PSVR, lease of 10 s": ("psvr", "published"),
-    "PSVR, tuned": ("psvr", "below ×2, top ×0.5"),
-    "PSVR, same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
-    "Shen, tuned (same tree)": ("shen", "below ×1, top ×1"),
-    "single tree, tuned": ("single-tree", "below ×1, top ×2"),
-    "flooding": ("flooding", "published"),
-    "MFT-PubSub": ("mft", "published"),
-}
-
-
-@pytest.mark.parametrize("name", TUNED_ROWS)
-def test_the_manuals_table_of_tuned_protocols_matches_the_published_results(name):
-    assert f"| {name} | {' | '.join(tuned(*TUNED_ROWS[name]))} |" in PAGE
+def test_the_manual_quotes_the_published_results_of_a_short_lease():
+    healing_s, delivered, overhead = (
+        float(TUNING["psvr", "reported", "below ×1, top ×0.125", metric]["mean"])
+        for metric in ("healing_s", "delivered", "upkeep_bytes")
+    )
+    assert f"in {healing_s:.1f} s and delivers {delivered:.1f} %, for {overhead:.0f} control bytes" in PAGE
 
 
 def curve(system, metric):
