@@ -1,6 +1,8 @@
 """Generates the command-line reference from the parsers' private attributes, since argparse has no public API for that."""
 
 import argparse
+import re
+import sys
 from argparse import Action, ArgumentParser
 
 from docs_site.markup import blocks, plain, sentence, table
@@ -11,6 +13,8 @@ from ringcast.research.catalogue import STUDIES, usage
 from spark_batch.__main__ import parser as spark_parser
 
 COLUMNS = 88
+_ARGUMENT = re.compile(r"\[(?:[^][]|\[[^]]*])*]|\(.*?\)|-\S+(?: [A-Z{]\S*)?|\S+")
+"""A piece of a usage line that is not broken: a bracket, or a required option with its value."""
 
 
 def reference() -> str:
@@ -34,17 +38,27 @@ def _commands(parser: ArgumentParser) -> dict[str, ArgumentParser]:
 
 
 def _section(parser: ArgumentParser) -> str:
-    formatter = argparse.HelpFormatter(parser.prog, width=COLUMNS)
     actions = [a for a in parser._actions if a.dest != "help" and a.help != argparse.SUPPRESS]
-    formatter.add_usage(None, actions, parser._mutually_exclusive_groups, prefix="")
     return blocks(
         f"## {parser.prog}",
         plain(sentence(parser.description)) if parser.description else "",
-        f"```text\n{formatter.format_help().strip()}\n```",
+        f"```text\n{_usage(parser, actions)}\n```",
         table(("argument", "meaning"), [_argument(action) for action in actions]),
         plain(parser.epilog or ""),
         *map(_section, _commands(parser).values()),
     )
+
+
+def _usage(parser: ArgumentParser, actions: list[Action]) -> str:
+    """Return a command's usage. It is wrapped here, because argparse's line breaks differ between releases of Python."""
+    formatter = argparse.HelpFormatter(parser.prog, width=sys.maxsize)
+    formatter.add_usage(None, actions, parser._mutually_exclusive_groups, prefix="")
+    lines = [parser.prog]
+    for argument in _ARGUMENT.findall(formatter.format_help().removeprefix(parser.prog)):
+        if len(lines[-1]) + len(argument) >= COLUMNS:
+            lines.append(" " * len(parser.prog))
+        lines[-1] += f" {argument}"
+    return "\n".join(lines)
 
 
 def _argument(action: Action) -> tuple[str, str]:

@@ -1,16 +1,22 @@
 """Tests that the manual can be read in a clone: its generated text is current, and its links have tracked targets."""
 
 import json
+import os
 import posixpath
 import re
 import subprocess
+import sys
+from collections import Counter
+from itertools import pairwise
 from urllib.parse import unquote, urlsplit
 
 import pytest
+from markdown_it import MarkdownIt
 
 from docs_site import pages, tracked
 from docs_site.markup import SITE, plain
 from engine.registry import BUILT_IN
+from tests.engine.support import slow_unless
 from tools.console import ROOT
 
 CODE = re.compile(r"^ *(`{3,}).*?^ *\1|`[^`\n]*`", re.MULTILINE | re.DOTALL)
@@ -50,11 +56,53 @@ def test_each_form_of_a_link_is_checked(form):
         assert broken_links("docs/a.md", f"`{form.format(bad)}`\n```\n{form.format(bad)}\n```", files) == []
 
 
-@pytest.mark.parametrize("name", [path.relative_to(ROOT).as_posix() for path in tracked.files()])
+@pytest.mark.slow
+def test_every_anchor_that_the_manual_links_to_exists_on_a_git_host():
+    """The site's build checks MkDocs' anchors, which differ: for example, a Git host keeps repeated hyphens."""
+    texts = {path: path.read_text("utf-8") for path in (ROOT / "README.md", *pages.DOCS.rglob("*.md"))}
+    anchors = {path: anchors_on_a_git_host(text) for path, text in texts.items()}
+    assert {"report-layer", "the-run-report"} <= anchors[pages.DOCS / "reference.md"]
+    missing = [
+        f"{path.relative_to(ROOT)}: {url.geturl()}"
+        for path, text in texts.items()
+        for url in map(urlsplit, LINK.findall(CODE.sub("", text)))
+        if url.fragment and not url.scheme
+        if url.fragment not in anchors.get((path.parent / (url.path or path.name)).resolve(), {url.fragment})
+    ]
+    assert missing == []
+
+
+def anchors_on_a_git_host(text):
+    """Return the explicit anchors of a page, and those that GitHub derives from its headings."""
+    anchors, earlier = set(re.findall(r'<a id="([^"]+)"', text)), Counter()
+    for token, inline in pairwise(MarkdownIt().parse(text)):
+        if token.type == "heading_open":
+            title = "".join(x.content for x in inline.children if x.type in ("text", "code_inline"))
+            anchor = re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-")
+            anchors.add(f"{anchor}-{earlier[anchor]}" if earlier[anchor] else anchor)
+            earlier[anchor] += 1
+    return anchors
+
+
+SLOW_PAGES = ("command-line.md", "comparison.md", "lessons.md", "python.md", "sweep-documents.md")
+
+
+@pytest.mark.parametrize(
+    "name", [slow_unless(x.name not in SLOW_PAGES, x.relative_to(ROOT).as_posix()) for x in tracked.files()]
+)
 def test_the_generated_text_is_current(name):
     path = ROOT / name
     is_current = path.exists() and path.read_text("utf-8") == tracked.current(path)
     assert is_current, f"{name} is out of date. Run `{tracked.COMMAND} {name}`."
+
+
+@pytest.mark.slow
+def test_the_generated_text_does_not_depend_on_the_terminal_or_the_machine(tmp_path):
+    other = {"COLUMNS": "40", "FORCE_COLOR": "1", "PYTHON_CPU_COUNT": "13", "PYTHONHASHSEED": "7"}
+    script = "from docs_site.tracked import *; print(json.dumps([current(path) for path in files()]))"
+    env = os.environ | other | {"HOME": str(tmp_path), "TZ": "Asia/Tokyo"}
+    texts = json.loads(subprocess.check_output([sys.executable, "-c", script], cwd=ROOT, env=env))
+    assert [x for x, text in zip(tracked.files(), texts, strict=True) if x.read_text("utf-8") != text] == []
 
 
 def test_every_generated_part_is_on_a_page():
