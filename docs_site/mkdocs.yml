@@ -28,6 +28,7 @@ nav:
       - Promises and the checker: checker.md
       - From PSVR to PSVR 2: psvr2.md
   - Measure:
+      - Why a protocol loses: why-it-loses.md
       - Causes of misses: causes.md
       - sweeps.md
       - sweep-documents.md
