@@ -63,5 +63,7 @@ def _usage(parser: ArgumentParser, actions: list[Action]) -> str:
 
 def _argument(action: Action) -> tuple[str, str]:
     name = ", ".join(action.option_strings) or action.metavar or action.dest
-    meaning = plain((action.help or "") % vars(action))
-    return f"`{name}`", meaning or ", ".join(f"`{choice}`" for choice in action.choices or ())
+    choices = [str(choice) for choice in action.choices or ()]
+    codes = ", ".join(f"`{choice}`" for choice in choices)
+    meaning = (action.help or "") % vars(action)
+    return f"`{name}`", plain(meaning.replace(", ".join(choices), codes)) or codes

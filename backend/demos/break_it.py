@@ -39,7 +39,7 @@ BREAK_IT = dict([
     ),
     written(
         "flooding", "Too little memory",
-        "Here nodes remember only one publication, and g and h publish at once. Nodes mistake old copies for new "
+        "Here nodes remember only one publication, and g and h publish at once. Nodes treat old copies as new "
         "publications, and r gets duplicates.",
         LOOP, [*subscribe(1, "r"), *publish(14, "g", 12, 3), *publish(14, "h", 12, 3)],
         from_s=10, memory=1,

@@ -98,9 +98,9 @@ class NoPreview(Outgoing):
     """Why there is no preview."""
 
     reason: NoPreviewReason = Field(
-        description="too-large: too many nodes or events; playing: a network of this size must be paused; "
-        "question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule "
-        "raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now"
+        description="`too-large`: too many nodes or events; `playing`: a network of this size must be paused; "
+        "`question`: a poll or prediction is open; `unsaved`: the nodes' state cannot be copied; `error`: a rule "
+        "raises; `refused`: the command is impossible; `busy`: the watchers have used up their CPU time for now"
     )
     message: str = Field(
         description="a complete sentence; for `refused`, with the request's field, its value and what is allowed"

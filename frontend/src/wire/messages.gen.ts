@@ -1892,7 +1892,7 @@ export interface NextHops {
 
 /** Why there is no preview. */
 export interface NoPreview {
-  /** too-large: too many nodes or events; playing: a network of this size must be paused; question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now */
+  /** `too-large`: too many nodes or events; `playing`: a network of this size must be paused; `question`: a poll or prediction is open; `unsaved`: the nodes' state cannot be copied; `error`: a rule raises; `refused`: the command is impossible; `busy`: the watchers have used up their CPU time for now */
   reason: 'too-large' | 'playing' | 'testbed' | 'hidden-fault' | 'question' | 'unsaved' | 'error' | 'refused' | 'busy';
   /** a complete sentence; for `refused`, with the request's field, its value and what is allowed */
   message: string;
