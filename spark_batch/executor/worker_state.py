@@ -61,13 +61,13 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
     }
 
 
-def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: None) -> Sweep:
+def load_code(sweep: Sweep) -> Sweep:
     """Load the compiled code that the sweep uses, and return the sweep.
 
-    If the code must be compiled first, one process compiles and the others wait. `on_compile` gets the protocol's title.
+    If the code must be compiled first, one process compiles and the others wait.
     """
     for name, run in needed_code(sweep).items():
-        load_by_run(sweep, name, run, on_compile)
+        load_by_run(sweep, name, run)
     return sweep
 
 
@@ -103,7 +103,10 @@ def load_in_worker(document: str) -> Sweep:
 def load_by_run(
     sweep: Sweep, name: str, run: int, on_compile: Callable[[str], None] = lambda title: None
 ) -> bool:
-    """Load the code `name` by setting up this run, unless the method `auto` interprets it. Return whether it is loaded."""
+    """Load the code `name` by setting up this run, unless the method `auto` interprets it. Return whether it is loaded.
+
+    `on_compile` gets the protocol's title if the code must be compiled first.
+    """
     if name in _loaded:
         return True
     is_auto = sweep.method == "auto"

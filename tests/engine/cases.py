@@ -16,6 +16,7 @@ from unittest.mock import patch
 
 from engine.core.errors import ScenarioError
 from engine.run import views
+from engine.run.records.deliveries import tally
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -40,7 +41,7 @@ def seen(run: Run) -> Document:
         "receivers": list(map(run.simulation.receivers, range(len(run.network.ids)))),
         "trace": run.drain(),
         "parts": run.simulation.part(),
-        "tallies": run.simulation.delivery_log().tallies(),
+        "tallies": tally(run.publications),
         "copies": run.copies,
         "snapshot": kept,
     }
@@ -133,7 +134,7 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             twins += _resumed(fast)
     counts[f"events on {radio_of(number)}"] += slow.events
     counts["engine events"] += slow.events
-    counts["deliveries"] += slow.simulation.delivery_log().tallies()["delivered"]
+    counts["deliveries"] += tally(slow.publications)["delivered"]
     return []
 
 

@@ -101,11 +101,6 @@ def awaited(run: RunState, publication: Publication) -> list[DeliveryState]:
     return [state for v, state in pending(run, publication).items() if v in publication.expected]
 
 
-def finished(run: RunState, publications: Sequence[Publication]) -> list[Publication]:
-    """Return the publications that are no longer in transit to any expected subscriber."""
-    return [p for p in publications if DeliveryState.ON_ITS_WAY not in awaited(run, p)]
-
-
 def is_travelling(run: RunState, publication: Publication) -> bool:
     """Return whether a copy of the publication is in transit. A stored copy does not count."""
     return bool(copies_of(run, publication).travelling)

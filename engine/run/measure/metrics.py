@@ -30,7 +30,6 @@ from engine.run.measure.comparability import (
     Obstacle,
 )
 from engine.run.measure.costs import LAYERS, bytes_by_layer, costs_of
-from engine.run.measure.delivery_states import finished
 from engine.run.measure.optimum import optima_of
 from engine.run.measure.reach import Bar
 from engine.run.measure.subscription_time import subscription_seconds
@@ -102,11 +101,6 @@ class Results:
     def optima(self) -> list[Optimum | None]:
         """The optimum of each publication in `published`."""
         return optima_of(self.run, self.published)
-
-    @cached_property
-    def finished(self) -> list[Publication]:
-        """The publications that are not on their way to an expected subscriber at the end of the run."""
-        return finished(self.run, self.deliveries.all)
 
     @cached_property
     def delays_s(self) -> list[float]:

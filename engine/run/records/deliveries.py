@@ -171,10 +171,6 @@ class DeliveryLog:
         """Return the publication with this number, or None if there is none, as for the number in a corrupt message."""
         return self.all[number - 1] if 1 <= number <= len(self.all) else None
 
-    def tallies(self) -> dict[str, int]:
-        """Sums over all publications, whether finished or not."""
-        return tally(self.all)
-
     def add_transmissions(self, counts: Mapping[int, int]) -> None:
         """Add these numbers of transmissions to the publications, which are given by number."""
         for number, count in counts.items():

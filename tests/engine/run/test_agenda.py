@@ -7,6 +7,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.pause_points import checking
+from engine.run.records.deliveries import tally
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import differences, in_slices, seen
@@ -102,7 +103,7 @@ def test_stepping_rewinding_and_live_publications_replay_as_one_call(protocol, e
     for other in (replay, rewound, watched):
         other.advance(14)
         assert (other.digest, other.applied, other.samples) == (run.digest, run.applied, run.samples)
-        assert other.simulation.delivery_log().tallies() == run.simulation.delivery_log().tallies()
+        assert tally(other.publications) == tally(run.publications)
 
 
 @pytest.mark.parametrize(("publishes", "stop_s"), [(True, 3.5), (False, 4.0)])
