@@ -71,7 +71,7 @@ def automatic_parameters(
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
     if declared.keys() >= OF_MANAGED_FLOODING:
-        chosen |= _of_mesh(scenario, network, declared)
+        chosen |= of_mesh(scenario, network, declared)
     return {name: x for name, x in chosen.items() if name not in given and x != declared[name].default}
 
 
@@ -148,8 +148,11 @@ def _check_periods(
         raise ScenarioError("protocol.name", spec.name, allowed, problem)
 
 
-def _of_mesh(scenario: Scenario, network: Network, declared: Mapping[str, Param]) -> dict[str, Any]:
-    """Return the parameters of managed flooding that follow from the nodes' roles and from the network's device."""
+def of_mesh(scenario: Scenario, network: Network, declared: Mapping[str, Param]) -> dict[str, Any]:
+    """Return the parameters of managed flooding that follow from the nodes' roles and from the network's device.
+
+    The frozen rules of version 3.0 use this function too. Copy it to them before you change its results.
+    """
     chosen: dict[str, Any] = {}
     topology = scenario.topology
     device = topology.device if isinstance(topology, Explicit) and isinstance(scenario.radio, LoRa) else None

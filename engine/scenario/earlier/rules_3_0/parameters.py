@@ -6,11 +6,9 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.ordered_sum import ordered_sum
-from engine.networks.explicit import Explicit
-from engine.networks.mesh import mesh_with
 from engine.networks.network import Network
-from engine.networks.node_choice import ROLE, is_pattern, matches
 from engine.radios.lora import LoRa
+from engine.scenario.automatic.parameters import of_mesh
 from engine.scenario.earlier.rules_3_0.radios import factors, period_factor, thresholds
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
@@ -29,7 +27,7 @@ def parameters(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict
     if is_automatic and spec.has_routing:
         chosen["route_metric"] = "etx"
     if is_automatic and defaults.keys() >= {"hop_limit", "routers", "mute"}:
-        chosen |= _of_mesh(scenario, spec, network)
+        chosen |= of_mesh(scenario, network, {p.name: p for p in spec.all_params()})
     selects = scenario.link_selection == "auto" and scenario.may_have_weak_links
     if selects and not (scenario.mobility.moves or spec.has_far_messages):
         survey, quality_in = LinkSurvey(network, scenario.radio), spec.name_of(Role.QUALITY_IN)
@@ -101,25 +99,3 @@ def _timeout(
             break
     seconds = min(timeout.hi, float(f"{factor * periods * times[timeout.multiple_of]:.6g}"))
     return {timeout.name: seconds} if factor > 1 and seconds > times[timeout.name] else {}
-
-
-def _of_mesh(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict[str, Any]:
-    """Return the parameters of managed flooding that follow from the network's device and from the nodes' roles."""
-    chosen: dict[str, Any] = {}
-    topology, declared = scenario.topology, {p.name: p for p in spec.all_params()}
-    device = topology.device if isinstance(topology, Explicit) and isinstance(scenario.radio, LoRa) else None
-    if device is not None and device.hop_limit is not None:
-        chosen["hop_limit"] = device.hop_limit
-    if not scenario.sites().has("role"):
-        return chosen
-    routers = scenario.protocol.params.get("routers")
-    entries = [x for x in (routers if isinstance(routers, list) else [routers]) if isinstance(x, str)]
-    of_routers = {
-        role.lower()
-        for node, role in zip(network.ids, network.roles, strict=False)
-        if role and any(x == node or (is_pattern(x, ()) and matches(x, node, role)) for x in entries)
-    }
-    for name, roles in mesh_with(network.roles).roles.items():
-        if declared[name].chooses_nodes and not declared[name].default:
-            chosen[name] = [ROLE + role for role in roles if role not in of_routers]
-    return chosen
