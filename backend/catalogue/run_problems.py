@@ -8,6 +8,7 @@ from pydantic import BaseModel, Field
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.warning_kinds import Form, RunWarning, WarningKind
+from engine.documents.wording import as_sentence
 from engine.interpreted.checked_port import ManyInFlight, MessageStorm
 from engine.run.measure.warning_list import with_titles
 
@@ -68,13 +69,9 @@ def stop_of(error: ScenarioError) -> Stop:
     part, _, field = error.path.rpartition(".")
     form = _FORM_OF_PATH.get(part) if kind == "scenario-error" else None
     reason = error.problem or str(error)
-    return Stop(kind=kind, reason=reason, text=_sentence(reason), form=form, field=field if form else None)
+    return Stop(kind=kind, reason=reason, text=as_sentence(reason), form=form, field=field if form else None)
 
 
 def stop_for(reason: str) -> Stop:
     """Return the stop of a run for which only a reason is known."""
-    return Stop(kind="scenario-error", reason=reason, text=_sentence(reason), form=None, field=None)
-
-
-def _sentence(text: str) -> str:
-    return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))
+    return Stop(kind="scenario-error", reason=reason, text=as_sentence(reason), form=None, field=None)

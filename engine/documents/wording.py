@@ -79,6 +79,11 @@ def in_sentences(names: Sequence[str]) -> list[str]:
     return list(map(called, names))
 
 
+def as_sentence(text: str) -> str:
+    """Begin the text with a capital letter, and end it with a full stop unless it has a final punctuation mark."""
+    return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))
+
+
 def capitalised(text: str) -> str:
     """Writes "Node 51" where that begins a sentence. Other names keep their case."""
     return re.sub(r"(^|\. )node (?=\d|I\b)", r"\1Node ", text)

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from engine.core.declare import ProtocolSpec
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.core.warning_text import in_web_ui
+from engine.documents.wording import as_sentence
 from engine.run.measure.books import Books
 from engine.run.measure.healing_warnings import of_healing
 from engine.run.measure.radio_budget import RadioBudget
@@ -51,8 +52,7 @@ def current_warnings(
 def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
     """Return a warning with the titles of the web UI's forms. Without the protocol `spec`, parameters keep their names."""
     parameter_titles = {p.name: p.title or p.name for p in spec.all_params()} if spec else {}
-    text = in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)
-    return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))
+    return as_sentence(in_web_ui(warning.wording, titles_in_warnings(), parameter_titles))
 
 
 def as_columns(warnings: Sequence[RunWarning], spec: ProtocolSpec) -> dict[str, str | None]:
