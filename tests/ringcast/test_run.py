@@ -162,7 +162,7 @@ def test_runs_with_mobile_nodes_or_clients_give_a_graph_and_an_svg_picture(name)
 
 
 @pytest.mark.parametrize(("duration_s", "missed"), [(5.001, 0), (9, 1), (11, 1)])
-@pytest.mark.filterwarnings("ignore:The recovery time of 2.8 s is not final")
+@pytest.mark.filterwarnings("ignore:The healing time of 2.8 s is not final")
 def test_the_svg_picture_marks_a_miss_only_once_it_is_certain(duration_s, missed):
     events = [
         {"t": 0, "do": "subscribe", "node": "2", "channel": "news"},

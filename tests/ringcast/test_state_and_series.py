@@ -76,7 +76,7 @@ def test_a_time_series_with_one_interval_equals_the_metrics_of_the_whole_run():
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:The fault at 8 s came before the start-up had ended")
-@pytest.mark.filterwarnings("ignore:The recovery time of 3.9 s is not final")
+@pytest.mark.filterwarnings("ignore:The healing time of 3.9 s is not final")
 def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulation(monkeypatch):
     document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
     document["link_selection"] = "off"  # keeps the short timeout, so that the run heals in time

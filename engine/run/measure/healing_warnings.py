@@ -82,6 +82,6 @@ def _not_final(run: RunState, fault: Recovery) -> str:
     if fault.end is None or run.is_final(last):
         return ""
     return (
-        f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - last.t:.3g} s "
+        f"The healing time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - last.t:.3g} s "
         f"after its last fault at {last.t:g} s, whose effects may not have shown yet. Simulate for longer."
     )

@@ -245,7 +245,7 @@ class ReportedHealing(Part):
 
 
 class ReportedRelapse(Part):
-    """A period in which random losses or mobile nodes made layers wrong whose recovery times were final."""
+    """A period in which random losses or mobile nodes made layers wrong whose healing times were final."""
 
     t: Annotated[float, Field(description="when the errors began, in virtual seconds")]
     seconds: Annotated[
