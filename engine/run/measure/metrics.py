@@ -527,8 +527,8 @@ METRICS = (
     ),
     Metric(
         "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
-        help="By all nodes, with retries and ACKs. The layers add up to all bytes, and the upkeep is their subtotal "
-        "without the publications.", of_delivered=True, obstacles=_OF_BYTES,
+        help="By all nodes, with retries and ACKs. The layers add up to all bytes, and the control overhead is "
+        "their subtotal without the publications.", of_delivered=True, obstacles=_OF_BYTES,
     ),
     Metric(
         "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",

@@ -336,7 +336,7 @@ export const METRICS = {
     "better": "less",
     "unit": "B",
     "counted": true,
-    "help": "By all nodes, with retries and ACKs. The layers add up to all bytes, and the upkeep is their subtotal without the publications.",
+    "help": "By all nodes, with retries and ACKs. The layers add up to all bytes, and the control overhead is their subtotal without the publications.",
     "family": "traffic",
     "of_delivered": true,
     "says": "",
