@@ -13,7 +13,8 @@ PAPERS = (*verdicts.PAPERS, "systems", "tuning")
 """How the names of figures begin. Each prefix has a page."""
 NOTES = {
     "psvr-7": "This figure counts how many more messages PSVR needs than a separate tree for each publisher (T_D), and"
-    " than a single tree (T_S). The random networks G(n, p) have s subscribers.",
+    " than a single tree (T_S). The random networks G(n, p) have s subscribers. The last panel compares PSVR and T_D"
+    " with [the optimum](../causes.md#the-optimum-of-a-publication), a Steiner tree.",
     "psvr-8": "This figure compares the delivery ratios of PSVR and Shen's protocol. Most runs use the radio Simple CSMA,"
     " which [does not agree with ns-3](../trust.md#ns-3) under load.",
     "psvr-11": "The paper's Fig. 11 shows a real deployment at the FIT IoT-LAB. Ringcast only simulates that"
@@ -57,6 +58,16 @@ def of_paper(prefix: str) -> str:
         first_screen(claims_in()) if prefix == "psvr" else _introduction(prefix),
         SETTINGS.get(prefix, "") if prefix not in FIGURES else "",
         *(_figure(name) for name in FIGURES if name.startswith(prefix)),
+        _guarantees() if prefix == "psvr" else "",
+    )
+
+
+def _guarantees() -> str:
+    return blocks(
+        "## Guarantees",
+        "These claims of the paper belong to no figure. Random cases can refute a guarantee, but cannot prove it."
+        " Both counterexamples also work with Algorithm 3 as printed.",
+        *(f'<a id="{x.anchor}"></a>{_with_cause(x)}<br>{x.measured}' for x in claims_in(verdicts.GUARANTEES)),
     )
 
 

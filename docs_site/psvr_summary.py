@@ -1,10 +1,12 @@
 """Summarises the verdicts on the PSVR paper for the top of its page, and checks that summary against the verdicts."""
 
 from docs_site.markup import blocks, table
-from docs_site.verdicts import UNCOUNTED, Claim, label, totals
+from docs_site.verdicts import Claim, label, totals
 
 SUMMARY: dict[str, dict[str, str]] = {
     "agrees": {
+        "psvr-guarantees:1 psvr-guarantees:2": "[The two main guarantees]({}) hold: exactly-once delivery and"
+        " self-stabilisation.",
         "psvr-9:1 psvr-9:2": "[Routes are shorter]({}) than on Shen's tree.",
         "psvr-10:1 psvr-10:2 psvr-10:3": "[The gain grows with the density]({}).",
         "ringps-flooding:4": "PSVR needs [fewer messages than its predecessor]({}).",
@@ -13,12 +15,18 @@ SUMMARY: dict[str, dict[str, str]] = {
         "psvr-joining:1": "[A new node receives publications]({}) within O(n) rounds.",
         "psvr-11:3": "[Delivery recovers]({}) after errors.",
     },
+    "differs": {
+        "psvr-7:6": "The paper's yardstick, a tree for each publisher, [is not close to the optimum]({}), except with"
+        " one subscriber, and in some dense networks.",
+        "psvr-guarantees:3": "When subscribers leave, [another subscriber can be skipped]({}).",
+        "psvr-guarantees:4": "The tables can then [stay inconsistent for longer]({}) than the paper's bound.",
+    },
     "undetermined": {
         "psvr-7:1": "[The overhead is below 8 %]({}) with the shortcuts of Definition 2, which are Ringcast's default,"
-        " but not always with the narrower shortcuts of the examples.",
+        " but not always with the narrower shortcuts of the examples. It also depends on how the trees break ties.",
         "psvr-7:2": "The overhead [falls with the subscribers]({}) in sparse networks, but not from p = 0.5 on.",
         "psvr-7:3": "The overhead [falls with the density]({}) if few nodes subscribe. If many subscribe, it first"
-        " rises, except perhaps in small, sparse networks.",
+        " rises. The claim fails in all settings but one, which our runs do not decide.",
         "psvr-7:4": "The overhead over a single tree [is lower, as claimed]({}), but does not fall with both the"
         " density and the subscribers.",
         "psvr-7:5": "[Density shortens the paths]({}) to one subscriber, but not always to several.",
@@ -51,6 +59,7 @@ def first_screen(claims: list[Claim]) -> str:
         " text, without its plots, and run PSVR with [its errata corrected](../systems/psvr.md#errata-and-deviations)."
         " *Undetermined* means that the text leaves a decisive setting open, or that our runs do not decide the claim.",
         table(("Verdict", "Result"), rows),
-        f"{UNCOUNTED} [The time to stabilise](#psvr-stabilisation) is our own measurement, because the paper states no"
-        " bound for it. See also [all verdicts](verdicts.md) and [how claims are judged](README.md#how-claims-are-judged).",
+        "[The time to stabilise](#psvr-stabilisation) is our own measurement, because the paper states no"
+        " bound for it. See also [all verdicts](verdicts.md) and [how claims are judged](README.md#how-claims-are-judged)."
+        " [Threats to validity](../trust.md#threats-to-the-results-on-psvr) lists what could change these results.",
     )

@@ -12,19 +12,15 @@ PAPERS = {"psvr": "PSVR", "ringps": "RingPS", "hash": "Hash", "spine": "SPINE", 
 """By how the names of their figures begin."""
 MEANINGS = {
     "agrees": "The claim holds with every plausible setting that we tested.",
-    "differs": "The claim fails with every setting that we tested. That does not mean that the paper is wrong.",
-    "undetermined": "The result depends on a setting that the paper's text leaves open, or the runs do not decide it.",
+    "differs": "The claim fails with every setting that we tested. Unless we show a counterexample,"
+    " that does not mean that the paper is wrong.",
+    "undetermined": "The result depends on a setting that the paper's text leaves open, or the runs do not decide it."
+    " The claim may still fail in most settings.",
     "not-tested": "The claim is true by construction, so it is not counted.",
     "finding": "We fitted our own statement to the data, so it is not counted.",
 }
-UNCOUNTED = (
-    "**PSVR's two main guarantees hold in our tests,** with its errata corrected. These are exactly-once delivery"
-    " in error-free phases (Theorem 1) and self-stabilisation (§4.4), tested in"
-    " [the checker's 1,000 random cases](../checker.md#what-each-protocol-promises) and in"
-    " [the studies `exactly-once` and `convergence`](../stabilisation.md#studies)."
-    " Two claims of §4.3, on subscribers that leave, fail in"
-    " [counterexamples](../psvr2.md#when-subscribers-leave). These four claims belong to no figure, and are not counted."
-)
+GUARANTEES = "psvr-guarantees"
+"""Stands for a figure in the claims that the checker tests."""
 _WORDS = {
     "agrees": ("agrees", "agree"),
     "differs": ("differs", "differ"),
@@ -63,14 +59,43 @@ class Claim(NamedTuple):
         return "psvr" if self.source.startswith("PSVR §") else self.figure.split("-")[0]
 
 
+_RANDOM_CASES = (
+    "It holds in [the checker's 1,000 random cases](../checker.md#what-each-protocol-promises), and in"
+    " [the study `{}`](../stabilisation.md#studies)."
+)
+_COUNTEREXAMPLE = "[A counterexample](../psvr2.md#when-subscribers-leave) on a line of {} nodes refutes it."
+_CHECKED = [
+    (
+        "without errors, each subscriber receives each publication exactly once",
+        "Theorem 1",
+        "agrees",
+        _RANDOM_CASES.format("exactly-once"),
+    ),
+    ("PSVR is self-stabilising", "§4.4", "agrees", _RANDOM_CASES.format("convergence")),
+    ("no subscriber is skipped while others unsubscribe", "§4.3", "differs", _COUNTEREXAMPLE.format("four")),
+    (
+        "the routing tables are consistent within T_wb after an unsubscription",
+        "§4.3",
+        "differs",
+        _COUNTEREXAMPLE.format("three"),
+    ),
+]
+"""The guarantees of the PSVR paper: the claim, its place, the verdict, and the evidence in Markdown."""
+
+
 def claims_in(*figures: str) -> list[Claim]:
-    """Return the claims of these figures, or else of all figures."""
-    folder = ROOT / "docs" / "figures"
-    return [
-        Claim(name, number, **entry)
-        for name in figures or FIGURES
-        for number, entry in enumerate(json.loads((folder / f"{name}.verdict.json").read_text("utf-8")), 1)
-    ]
+    """Return the claims of these figures, or else all claims."""
+    return [claim for name in figures or (*FIGURES, GUARANTEES) for claim in _claims(name)]
+
+
+def _claims(name: str) -> list[Claim]:
+    if name == GUARANTEES:
+        return [
+            Claim(name, number, claim, f"PSVR {place}", evidence, verdict, why="", whose="paper", engine="")
+            for number, (claim, place, verdict, evidence) in enumerate(_CHECKED, 1)
+        ]
+    entries = json.loads((ROOT / "docs" / "figures" / f"{name}.verdict.json").read_text("utf-8"))
+    return [Claim(name, number, **entry) for number, entry in enumerate(entries, 1)]
 
 
 def label(verdict: str) -> str:
@@ -107,11 +132,10 @@ def overview() -> str:
         rows += [("", f'<a id="{paper or "own"}" class="group"></a>{heading}'), *map(_row, group)]
     groups = " · ".join(f"[{title}](#{key})" for key, title in (PAPERS | {"own": "Our own claims"}).items())
     return blocks(
-        f"**{headline()}** Each claim links to its plot, its measurements and the cause of any difference."
+        f"**{headline()}** Each claim links to its evidence, and to the cause of any difference."
         " We compared with the papers' texts and captions, not with their plots, and"
         " [we chose the thresholds](README.md#how-claims-are-judged).",
         "\n".join(f"- {label(verdict)} {meaning}" for verdict, meaning in MEANINGS.items()),
-        UNCOUNTED,
         f"Go to: {groups}",
         table(("Verdict", "Claim"), rows),
     )

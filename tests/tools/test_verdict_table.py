@@ -39,6 +39,7 @@ def papers_rows():
 def test_each_claim_has_one_row_on_the_right_side_of_our_own_claims():
     files = FOLDER.glob("*.verdict.json")
     entries = [(file.name.split(".")[0], x) for file in files for x in json.loads(file.read_text("utf-8"))]
+    entries += [(x.figure, x._asdict()) for x in verdicts.claims_in(verdicts.GUARANTEES)]
     for whose, text in zip(("paper", "own"), TABLE.split('<a id="own"'), strict=True):
         wanted = [(x["verdict"], plain(x["claim"]), name) for name, x in entries if x["whose"] == whose]
         assert sorted((row[0], row[1], row[4]) for row in ROW.findall(text)) == sorted(wanted)
@@ -57,6 +58,11 @@ def test_the_totals_of_the_table_count_its_rows():
     assert stated(top) == [tally(papers_rows())]
     assert [stated(group) for group in groups] == [[tally(group)] for group in groups]
     assert stated((FOLDER / "psvr.md").read_text("utf-8")) == [tally(groups[0])]
+
+
+def test_the_totals_include_the_two_guarantees_that_hold_and_the_two_that_counterexamples_refute():
+    """`tests/engine/protocols/test_leaving.py` runs the counterexamples."""
+    assert tally(papers_rows(), verdicts.GUARANTEES) == (4, 2, 2, 0)
 
 
 def test_the_readme_quotes_the_totals_of_the_table():

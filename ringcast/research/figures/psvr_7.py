@@ -16,6 +16,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from engine.kernels.studies import gains
+from ringcast.research.figures import psvr_7_optimum as optimum
 from ringcast.research.figures.drawing import draw_means
 from ringcast.research.figures.evidence import Outcome, Value, all_of, falls, judge, less, magnitude
 from ringcast.research.figures.parallel import map_calls
@@ -48,7 +49,8 @@ _DENSITIES = (
 _RANGES = (
     f"{_DENSITIES} The range of sizes is a setting too, and ends at n = {' or '.join(map(str, _SIZE_ENDS))}."
 )
-_SIZE = (12.0, 5.4)
+_SIZE = (11.0, 9.6)
+_KERNELS_SHARE = 0.2  # of the time; the optimum takes the rest
 
 
 def _degrees(n: int) -> list[int]:
@@ -60,7 +62,8 @@ def _degrees(n: int) -> list[int]:
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Compute PSVR's extra messages over two kinds of tree for each size, density and number of subscribers.
 
-    T_D is a tree rooted at the publisher, and T_S the single spanning tree. The scale `quick` takes seconds.
+    T_D is a tree rooted at the publisher, and T_S the single spanning tree. Both PSVR and T_D are also compared with
+    the optimum, on fewer networks. The scale `quick` takes seconds, and `full` about six minutes.
     """
     grid = [
         (n, degree, subscribers)
@@ -79,8 +82,10 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         {**common, "n": n, "mean_degree": float(degree), "subscribers": subscribers}
         for n, degree, subscribers in grid
     ]
-    results = map_calls(gains, calls, lambda done: on_progress(done / len(grid)))
-    for (n, degree, subscribers), columns in zip(grid, results, strict=True):
+    results = map_calls(gains, calls, lambda done: on_progress(_KERNELS_SHARE * done / len(grid)))
+    for done, ((n, degree, subscribers), columns) in enumerate(zip(grid, results, strict=True)):
+        on_progress(_KERNELS_SHARE + (1 - _KERNELS_SHARE) * done / len(grid))
+        axes = {"nodes": n, "degree": degree, "subscribers": subscribers}
         violations = sum(columns["duplicates"]) + sum(columns["missed"])
         if violations:
             raise AssertionError(
@@ -93,8 +98,9 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
                     columns[tree_column], columns[psvr_column], strict=True
                 )
             ]
-            axes: dict[str, float] = {"nodes": n, "degree": degree, "subscribers": subscribers}
             cells.append(cell(f"over {tree_name}, {kind}", axes, "gain_percent", sample))
+        if n in optimum.SIZES[scale]:
+            cells += optimum.cells_at(axes, PUBLICATIONS, optimum.GRAPHS[scale], columns)
     return FigureResult(cells, _verdicts(cells), _draw, _SIZE)
 
 
@@ -183,7 +189,9 @@ def _trend(cells: list[Cell], tree: str, axis: str) -> dict[str, list[Outcome]]:
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the paper's claims about PSVR's extra messages over per-publisher trees (T_D) and a single tree (T_S)."""
-    return [_limit(cells), _subscribers(cells), _density(cells), _single_tree(cells), _shorter_paths(cells)]
+    over_trees = [c for c in cells if c.series.startswith("over ")]
+    claims = (_limit, _subscribers, _density, _single_tree, _shorter_paths)
+    return [*(claim(over_trees) for claim in claims), optimum.verdict(cells, _LIMIT)]
 
 
 def _limit(cells: list[Cell]) -> Verdict:
@@ -207,7 +215,8 @@ def _limit(cells: list[Cell]) -> Verdict:
         cause="The result depends on how we read the paper's shortcuts. §3 introduces them as links that are not part of "
         "the ring, and the example in Fig. 4 uses only such links. Definition 2 allows a wider reading, in which a tree "
         "link that skips a subtree is a shortcut too. The claim holds with the wider reading."
-        + (f" With the narrower reading, it holds up to p = {max(narrow)}." if narrow else ""),
+        + (f" With the narrower reading, it holds up to p = {max(narrow)}." if narrow else "")
+        + " Both results assume that T_D breaks ties as PSVR's tree does. The last claim below measures other tie-breaks.",
     )
 
 
@@ -261,9 +270,10 @@ def _density(cells: list[Cell]) -> Verdict:
         "claim holds for a reading of shortcuts if the overhead falls over the range of densities, for every size in "
         "the range and every number of subscribers.",
         cause="With few subscribers the overhead falls steeply, as the paper says. With more subscribers it is small, "
-        "and first rises to a peak at a medium or high density. The claim is therefore not confirmed in any setting. With "
-        "Definition 2, n ≤ 100 and p ≤ 0.2, no rise is significant, and all other settings fail. A plot of few "
-        "subscribers, or of very dense networks alone, would mostly support the claim.",
+        "and first rises to a peak at a medium or high density. The claim therefore fails in all other settings. "
+        "It would differ if it failed in that setting too (Definition 2, n ≤ 100 and p ≤ 0.2), but there the overhead "
+        "neither falls nor rises significantly with five or more subscribers. A plot of few subscribers, or of very "
+        "dense networks alone, would mostly support the claim.",
     )
 
 
@@ -349,13 +359,14 @@ def _means(line: list[Cell]) -> str:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
-    """Draw PSVR's overhead by number of subscribers for each mean degree, and by link probability in a last panel."""
+    """Draw PSVR's overhead over the trees for each mean degree and by link probability, and that over the optimum."""
     size = _largest_size(cells)
-    *panels, density_panel = figure.subplots(1, len(DEGREES) + 1, sharey=True)
+    panels, (density_panel, optimum_panel) = figure.subplots(2, len(DEGREES), sharey="row")
     for axes, degree in zip(panels, DEGREES, strict=True):
         _panel(axes, [c for c in cells if c.axes["nodes"] == size and c.axes["degree"] == degree])
-        axes.set_title(f"{size} nodes, mean degree {degree}", loc="left", fontsize=11)
-    panels[0].set_ylabel("additional messages relative to the tree (%)", color=GREY)
+        axes.set_title(f"{size} nodes, mean degree {degree}, relative to the trees", loc="left", fontsize=11)
+    for axes in (panels[0], density_panel):
+        axes.set_ylabel("additional messages (%)", color=GREY)
     for (subscribers, colour), kind in product(PLOTTED_SUBSCRIBERS.items(), SHORTCUTS):
         line = _by_density(cells, f"over T_D, {kind}", size, subscribers)
         # In G(n, p), the link probability p is the mean degree divided by n - 1.
@@ -369,30 +380,39 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
             markersize=4,
             label=f"{subscribers} subscribers, {kind}",
         )
-    density_panel.axhline(0, color="#999999", linewidth=1)
     density_panel.set(xlabel="link probability p")
     density_panel.set_title(f"{size} nodes, relative to TD", loc="left", fontsize=11)
     _finish(density_panel, density_panel.get_xlim()[0])
+    optimum.draw(optimum_panel, cells, DEGREES[0])
+    _by_subscribers(optimum_panel)
+    _finish(optimum_panel, SUBSCRIBERS[0], f"our limit for “close”: {_LIMIT} %")
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:
     """Draw the overhead of PSVR over both trees, by number of subscribers."""
-    axes.axhline(0, color="#999999", linewidth=1)
     for (way, kind), colour in COLOURS.items():
         line = [c for c in cells if c.series == f"over {way}, {kind}"]
         x, dashes = [c.axes["subscribers"] for c in line], "-" if kind == "all-links" else "--"
         label = f"{way.replace('_', '')}, {kind}"
         draw_means(axes, x, line, colour, linestyle=dashes, markersize=4, label=label)
-    axes.set(xscale="log", xlabel="subscribers")
-    axes.set_xticks(SUBSCRIBERS, [str(s) for s in SUBSCRIBERS])
+    _by_subscribers(axes)
     _finish(axes, _LIMIT_FROM)
 
 
-def _finish(axes: Axes, limit_from: float) -> None:
-    """Draw the paper's limit from this x value to the right edge, and put the legend below the panel, off the data."""
+def _by_subscribers(axes: Axes) -> None:
+    axes.set(xscale="log", xlabel="subscribers")
+    axes.set_xticks(SUBSCRIBERS, [str(s) for s in SUBSCRIBERS])
+
+
+def _finish(
+    axes: Axes, limit_from: float, label: str = f"paper: TD below {_LIMIT} %, s ≥ {_LIMIT_FROM}"
+) -> None:
+    """Draw the limit from this x value to the right edge, and put the legend below the panel, off the data."""
     left, right = axes.get_xlim()
-    label = f"paper: TD below {_LIMIT} %, s ≥ {_LIMIT_FROM}"
+    axes.axhline(0, color="#999999", linewidth=1, zorder=1)
     axes.plot([limit_from, right], [_LIMIT] * 2, color="#000000", linestyle=":", linewidth=1.5, label=label)
     axes.set_xlim(left, right)
     style_axes(axes)
-    axes.legend(frameon=False, fontsize=9, loc="upper left", bbox_to_anchor=(0, -0.16), handlelength=3)
+    axes.legend(
+        frameon=False, fontsize=9, loc="upper left", bbox_to_anchor=(0, -0.16), handlelength=3, ncols=2
+    )

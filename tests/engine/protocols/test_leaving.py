@@ -25,9 +25,9 @@ def test_psvr2_delivers_to_the_remaining_subscriber_after_two_others_unsubscribe
     assert Promise.CHURN in protocol("psvr2").promised.made
 
 
-def time_to_consistency(name):
+def time_to_consistency(name, **params):
     """Return how long the tables stay wrong after the last unsubscription of the stored scenario, in seconds."""
-    document = schedule("psvr-outlasts-t-wb", protocol={"name": name})
+    document = schedule("psvr-outlasts-t-wb", protocol={"name": name, "params": params})
     left = document["events"][-1]["t"]
     run = play(document)
     assert legitimate(run)
@@ -37,6 +37,12 @@ def time_to_consistency(name):
 def test_psvrs_tables_stay_wrong_after_unsubscriptions_for_longer_than_its_paper_claims():
     """A takes C as its candidate, and gives it a full T_wb although C has left by then."""
     assert time_to_consistency("psvr") > T_WB + 5
+
+
+def test_both_counterexamples_also_work_with_algorithm_3_as_printed():
+    printed = {"name": "psvr", "params": {"update": "old-candidates"}}
+    assert reached(play(schedule("psvr-skips-a-subscriber", protocol=printed))) == [[]]
+    assert time_to_consistency("psvr", **printed["params"]) > T_WB + 5
 
 
 @pytest.mark.slow
