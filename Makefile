@@ -30,9 +30,10 @@ page:
 docs:
 	$(BOOT) docs
 
-# The README's moving picture, docs/images/intervals.gif.
+# The README's animation and the tour's labelled screen, in docs/images.
 picture: setup
 	node e2e/readmePicture.ts
+	node e2e/screenPicture.ts
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
 wheel: packages

@@ -1,4 +1,7 @@
-"""Joins a folder of PNG frames into a looping GIF: `python -m docs_site.gif FOLDER FILE`."""
+"""Joins a folder of PNG frames into a looping GIF: `python -m docs_site.gif FOLDER FILE`.
+
+A single frame and a FILE that ends in `.png` give a still picture with a palette.
+"""
 
 import sys
 from pathlib import Path
@@ -6,7 +9,7 @@ from pathlib import Path
 from PIL import Image
 
 FRAME_MS, LAST_FRAME_MS = 100, 2000
-COLOURS = 47
+COLOURS, STILL_COLOURS = 47, 160
 SAMPLES = 8
 
 
@@ -17,7 +20,8 @@ def join(folder: Path, file: Path) -> None:
     samples = Image.new("RGB", (width, height * SAMPLES))
     for i in range(SAMPLES):
         samples.paste(frames[i * len(frames) // SAMPLES], (0, i * height))
-    palette = samples.quantize(COLOURS, Image.Quantize.MAXCOVERAGE, kmeans=1)
+    colours = COLOURS if len(frames) > 1 else STILL_COLOURS
+    palette = samples.quantize(colours, Image.Quantize.MAXCOVERAGE, kmeans=1)
     first, *rest = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames)
     durations = [FRAME_MS] * len(rest) + [LAST_FRAME_MS]
     first.save(file, save_all=True, append_images=rest, duration=durations, loop=0, optimize=True)
