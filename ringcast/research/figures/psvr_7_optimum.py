@@ -7,6 +7,7 @@ node takes in T_D if several are equally near to the publisher. That tie-break d
 import math
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from typing import cast
 
 import networkx as nx
 from matplotlib.axes import Axes
@@ -60,7 +61,8 @@ def links_of_trees(
         optimum = steiner_tree(packed_links, [publisher, *subscribers])
         assert optimum is not None  # only the standalone HTML file lacks NetworkX
         sums.update(optimum=optimum.size, approximate=int(not optimum.is_exact))
-        nearer, hops = nx.predecessor(graph, publisher, return_seen=True)
+        search = nx.predecessor(graph, publisher, return_seen=True)
+        nearer, hops = cast("tuple[Candidates, dict[int, int]]", search)
         for name, tie_break in TIE_BREAKS.items():
             parents = set[int]()
             for depth in range(max(hops[v] for v in subscribers), 0, -1):
