@@ -44,7 +44,8 @@ SETTINGS = {
     "mft": f"{_SIMPLE}. {_DECLARED}",
     **dict.fromkeys(
         ("systems", "tuning"),
-        f"The radio is `ideal`, unless a setting names another radio. {_DECLARED} Traffic starts at 80 s.",
+        f"The radio is `ideal`, unless a setting names another radio. {_DECLARED} Traffic starts at 80 s,"
+        " and costs include [the start-up](../comparison.md#the-start-up).",
     ),
 }
 """The settings that Ringcast would otherwise choose, by figure, or for a whole page by the prefix of its figures."""
