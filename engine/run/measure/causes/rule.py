@@ -8,6 +8,16 @@
 6. Otherwise a copy that was lost further away counts, if the publisher has reached the subscriber lately. The remainder is
    `not-forwarded`.
 
+Special cases:
+
+- In a flood, step 3 counts only the links from the nearest holders towards the subscriber.
+- A copy that vanishes with its failed node counts as `dead-link`.
+- In protocols that store publications, a broken tree mostly just delays them, so step 4 comes after step 5.
+- Steps 4 and 5 read the state at the time of publication. If the copies travelled for long (0.2 s on a fast radio), they
+  first read the state that the last node found.
+- `new-subscription` never hides a fault. The subscription must be younger than the promised settling time, this publisher
+  must not have served it yet, and nothing may have disturbed the network since. Otherwise the cause is `routes`.
+
 The rule reads only the evidence and the protocol's declarations, and nothing that happened after the miss was final.
 """
 
