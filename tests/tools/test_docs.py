@@ -77,11 +77,15 @@ def test_the_deadline_table_in_the_manual_marks_protocols_that_assume_one_unsubs
 
 
 @pytest.mark.slow
-def test_every_lesson_and_figure_is_listed(site: Path) -> None:
+def test_every_lesson_is_listed(site: Path) -> None:
     linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
     by_subject = sorted(lessons.titles(), key=lambda title: list(SUBJECTS).index(subject_of(title.name)))
     assert linked == [title.name for title in (*by_subject, *lessons.exercise_titles())]
-    assert set(re.findall(r"\n## (.+)", "".join(map(figures.of_paper, figures.PAPERS)))) == set(FIGURES)
+
+
+def test_every_figure_has_a_section():
+    text = "\n".join(map(figures.of_paper, figures.PAPERS))
+    assert set(re.findall(r"^## (.+)", text, re.MULTILINE)) == {*FIGURES, "Guarantees"}
 
 
 def verdicts_of(pattern="*"):

@@ -289,8 +289,7 @@ def test_the_verdicts_on_the_overhead_and_density_claims_of_the_psvr_paper_follo
             axes = {"nodes": 50, "degree": degree, "subscribers": s}
             overhead = level + slopes[s > 10] * degree / 100
             cells.append(cell(f"over {way}, {kind}", axes, "gain_percent", [overhead, overhead]))
-    eight_percent, _, density, *_ = psvr_7._verdicts(cells)
-    assert [eight_percent.verdict, density.verdict] == words
+    assert [psvr_7._limit(cells).verdict, psvr_7._density(cells).verdict] == words
 
 
 def test_a_box_plot_result_has_the_quantiles_of_its_sample() -> None:
