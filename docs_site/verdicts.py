@@ -60,7 +60,8 @@ class Claim(NamedTuple):
 
 
 _RANDOM_CASES = (
-    "It holds in [the checker's 1,000 random cases](../checker.md#what-each-protocol-promises), and in"
+    "With [the errata corrected](../systems/psvr.md#errata-and-deviations), it holds in"
+    " [the checker's 1,000 random cases](../checker.md#what-each-protocol-promises), and in"
     " [the study `{}`](../stabilisation.md#studies)."
 )
 _COUNTEREXAMPLE = "[A counterexample](../psvr2.md#when-subscribers-leave) on a line of {} nodes refutes it."
