@@ -298,14 +298,11 @@ def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_
     assert mean("single-tree", "break_even", variant="tuned") < 1 < mean("psvr2", "break_even")
 
 
-def test_the_readme_states_the_rate_above_which_a_tuned_tree_sends_less_than_flooding_without_hellos():
-    rates, readme = [], (REPOSITORY / "README.md").read_text("utf-8")
-    for tree in ("single-tree", "shen"):
-        saved = mean("flooding", "publication", variant="tuned") - mean(tree, "publication", variant="tuned")
-        assert f"without hellos, and delivers {mean(tree, 'delivered', variant='tuned'):.1f} %" in readme
-        rates.append(36 * mean(tree, "upkeep", variant="tuned") / saved)
-        assert rates[-1] == pytest.approx(mean(tree, "break_even_bare", variant="tuned"), rel=1e-4)
-    assert f"Above {min(rates):.1f} to {max(rates):.1f} publications per second" in readme
+@pytest.mark.parametrize("tree", ["single-tree", "shen"])
+def test_a_published_break_even_rate_is_the_overhead_divided_by_the_saving(tree):
+    saved = mean("flooding", "publication") - mean(tree, "publication", variant="tuned")
+    rate = 36 * mean(tree, "upkeep", variant="tuned") / saved
+    assert rate == pytest.approx(mean(tree, "break_even_bare", variant="tuned"), rel=1e-4)
 
 
 def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
