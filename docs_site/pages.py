@@ -74,6 +74,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "subscription-changes": comparison_variants.subscription_changes,
     "sweep-fields": sweeps.document_fields,
     "systems": systems.overview,
+    "unstable-links": winner_maps.unstable,
     "verdicts": verdicts.overview,
     "weaknesses": promises.weaknesses,
     "winner-maps": winner_maps.tables,

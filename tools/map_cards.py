@@ -43,6 +43,12 @@ def _card(name: str, x: str, y: str, caveat: str, setting: str) -> Card:
     }
 
 
+def _networks() -> str:
+    """Return a sentence on the densities of the map of unstable links."""
+    (few, dense), (many, sparse) = maps.degrees().items()
+    return f"Nodes have {dense} neighbours in the row with {few} subscriber, and {sparse} in the row with {many}. "
+
+
 def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
     return [
@@ -52,8 +58,9 @@ def cards() -> list[Card]:
         _card(maps.BYTES, "subscribers", f"Bytes, {RATE}",
               "Control overhead counts.",
               "A node has {mean_degree} neighbours on average, and {publishers} nodes publish. " + TIMERS),
-        _card(maps.UNSTABLE, "link flaps per second", f"Bytes, {RATE}",
+        _card(maps.UNSTABLE, "mean seconds of a flap", "Bytes, by subscribers",
               "Shen’s unsubscribing is our reconstruction.",
-              "{publishers} nodes publish to {subscribers} subscribers, and {churn_per_s} subscriptions move per second. "
-              "In a flap, a link fails for a few seconds. " + TIMERS),
+              "About once a second, a link fails for a while (a flap), and {churn_per_s} subscriptions move per second. "
+              + _networks() + "Each protocol’s timers were tuned for each case on other seeds. "
+              "A sweep from this card chooses among the tuned timers again, so its map can differ."),
     ]  # fmt: skip

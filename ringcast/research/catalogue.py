@@ -22,6 +22,7 @@ lazy from ringcast.research import (
     paper_sweeps,
     renewal_period,
     system_sweeps,
+    unstable_links,
     wake_interval,
     winner_maps,
 )
@@ -98,12 +99,17 @@ STUDIES = {
     ),
     "upkeep": _random_cases("measure the delivery ratio and the control overhead", 5, lambda: upkeep.study),
     "winner-maps": Study(
-        "run the sweeps of the winner maps on two radios, and write their verdicts; a second call continues the "
-        "sweeps, which are kept in DIR too",
+        "run the sweeps of the two winner maps without faults on two radios, and write their verdicts; a second call "
+        "continues the sweeps, which are kept in DIR too",
         lambda r: [winner_maps.write(r.out, r.master)],
         needs=("out",),
         takes=("master",),
         extras=("spark",),
+    ),
+    "map-unstable-links": Study(
+        "tune four protocols in each cell of the map of unstable links, and write their verdicts on other seeds",
+        lambda r: [unstable_links.write(r.out, r.on_progress)],
+        needs=("out",),
     ),
     "systems-equal-terms": _data(
         "compare PSVR and PSVR 2 with equal timers and without fallback flooding",

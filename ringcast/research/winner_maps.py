@@ -1,7 +1,8 @@
-"""Measures where PSVR wins: the three ready winner maps, on their ideal radio and on IEEE 802.15.4.
+"""Reads the stored verdicts of the three ready winner maps, and measures the two maps without faults.
 
-`ringcast study winner-maps --out DIR` runs the six sweeps with `ringcast sweep`, and writes the engine's verdicts.
-It keeps the runs in DIR, so a second call continues them.
+`ringcast study winner-maps --out DIR` runs these two with `ringcast sweep`, on their ideal radio and on IEEE 802.15.4,
+and writes the engine's verdicts. It keeps the runs in DIR, so a second call continues them. `unstable_links` measures
+the third map.
 
 On IEEE 802.15.4 there is no shadowing, and the traffic starts 48 s later, so that lost subscriptions have been repaired.
 In the dense networks of the second map, the fastest timers make the ring overload that radio.
@@ -29,9 +30,12 @@ from ringcast.research.system_sweeps import STANDARD
 
 SHORTCUTS, BYTES, UNSTABLE = MAPS = ("map-shortcuts", "map-bytes", "map-unstable-links")
 IDEAL, IEEE = RADIOS = ("ideal", "ieee802.15.4")
+SWEPT = tuple(product((SHORTCUTS, BYTES), RADIOS))
+"""The maps and radios whose verdicts come from one sweep each."""
 LATER_S = 48
 """On IEEE 802.15.4 the traffic begins three of the longest leases later, so that lost SUBs have been repaired."""
 DATA = ROOT / "docs" / "figures" / "winner-maps.csv"
+TUNED_DATA = DATA.with_name(f"{UNSTABLE}.csv")
 
 Row = dict[str, str]
 """The results of one protocol in one cell, with the timers that the verdict ranks first."""
@@ -49,9 +53,16 @@ def document(name: str, radio: str) -> dict[str, Any]:
 
 
 def values(name: str) -> tuple[list[str], list[str]]:
-    """Return the values of `x` and of `y`, as DATA has them."""
-    x, y, _ = ([f"{value}" for value in axis["values"]] for axis in examples.document(name)["axes"])
+    """Return the values of `x` and of `y`, as DATA has them. The first axis of a `zip` names its values."""
+    axes = (axis.get("zip", [axis])[0] for axis in examples.document(name)["axes"])
+    x, y, _ = ([f"{value}" for value in axis["values"]] for axis in axes)
     return x, y
+
+
+def degrees() -> dict[str, int]:
+    """Return the mean degree in each row of the map of unstable links, by the row's number of subscribers."""
+    subscribers, degree = (axis["values"] for axis in examples.document(UNSTABLE)["axes"][1]["zip"])
+    return dict(zip(map(str, subscribers), degree, strict=True))
 
 
 def rows(name: str, radio: str, answer: Decision) -> Iterator[Row]:
@@ -89,7 +100,7 @@ def rows(name: str, radio: str, answer: Decision) -> Iterator[Row]:
 @cache
 def stored(name: str, radio: str) -> dict[tuple[str, str], list[Row]]:
     """Return the stored rows of each cell by its `x` and `y`. The contenders come first, and then the best."""
-    table = csv.DictReader(DATA.read_text("utf-8").splitlines())
+    table = csv.DictReader((TUNED_DATA if name == UNSTABLE else DATA).read_text("utf-8").splitlines())
     own = (row for row in table if (row["sweep"], row["radio"]) == (name, radio))
     return {at: list(cell) for at, cell in groupby(own, lambda row: (row["x"], row["y"]))}
 
@@ -139,9 +150,15 @@ def write(folder: Path, master: str | None) -> Path:
     """Run the sweeps that `folder` lacks, write their verdicts into it, and return that file."""
     if problem := spark_problem():
         raise MissingExtra(f"study winner-maps {problem}")
-    table = [row for name, radio in product(MAPS, RADIOS) for row in _measured(name, radio, folder, master)]
-    with (folder / DATA.name).open("w", newline="", encoding="utf-8") as file:
+    table = [row for name, radio in SWEPT for row in _measured(name, radio, folder, master)]
+    return write_rows(folder / DATA.name, table)
+
+
+def write_rows(path: Path, table: Sequence[Row]) -> Path:
+    """Write rows as a CSV file, and return its path."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with path.open("w", newline="", encoding="utf-8") as file:
         writer = csv.DictWriter(file, list(table[0]), lineterminator="\n")
         writer.writeheader()
         writer.writerows(table)
-    return folder / DATA.name
+    return path

@@ -205,8 +205,7 @@ def test_a_cell_of_the_winner_maps_gets_its_published_verdict_from_a_sweep_on_sp
     *axes, protocols = document["axes"]
     one_cell = document | {"axes": [*(x | {"values": x["values"][:1]} for x in axes), protocols]}
     monkeypatch.setattr(winner_maps, "document", lambda name, radio: one_cell)
-    monkeypatch.setattr(winner_maps, "MAPS", [winner_maps.SHORTCUTS])
-    monkeypatch.setattr(winner_maps, "RADIOS", [winner_maps.IDEAL])
+    monkeypatch.setattr(winner_maps, "SWEPT", winner_maps.SWEPT[:1])
     assert main(["study", "winner-maps", "--out", str(tmp_path), "--master", "local[1]"]) == 0
     assert_published_rows("winner-maps", tmp_path, 4)  # a row for each protocol
 
