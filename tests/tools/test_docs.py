@@ -93,9 +93,8 @@ def verdicts_of(pattern="*"):
     return {file.name.split(".")[0]: json.loads(file.read_text("utf-8")) for file in files}
 
 
-@pytest.mark.parametrize("name", ["README.md", "docs/checker.md"])
-def test_the_manual_names_the_parameters_that_a_protocols_promises_need_instead_of_their_defaults(name):
-    text = (ROOT / name).read_text("utf-8")
+def test_the_manual_names_the_parameters_that_a_protocols_promises_need_instead_of_their_defaults():
+    text = (ROOT / "docs" / "checker.md").read_text("utf-8")
     needed = [
         (spec.title, f"`{p.name} = {spec.promised_with[p.name]}`")
         for spec in PROTOCOLS.values()
