@@ -619,6 +619,7 @@ METRICS = (
     Metric(
         "publications", "publications", "Outcome", "", _tally("publications"), covers="publications",
         barred_by=_BY_REACH,
+        help="The number of publications made after the warm-up.",
     ),
     Metric(
         "unfinished", "unfinished publications", "Outcome", "less", _tally("unfinished"),
@@ -659,27 +660,33 @@ METRICS = (
     Metric(
         "expected", "deliveries expected", "Outcome", "", _tally("expected"), covers="publications",
         barred_by=_BY_REACHABILITY,
+        help="The sum over all publications of the subscribers that were reachable at the time of publication.",
     ),
     Metric(
         "delivered", "deliveries to reachable subscribers", "Outcome", "more", _tally("delivered"),
         covers="publications", moment="undelivered", obstacles=_OF_DELIVERIES, barred_by=_BY_REACHABILITY,
         measures_deliveries="all",
+        help="The expected deliveries that took place.",
     ),
     Metric(
         "subscribed", "publication–subscriber pairs", "Outcome", "", _tally("subscribed"), covers="publications",
         barred_by=(),
+        help="The sum over all publications of their subscribers, reachable or not.",
     ),
     Metric(
         "received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications",
         moment="unreceived", obstacles=((DURATION, "delivery_of_published"),), barred_by=(), measures_deliveries="all",
+        help="The deliveries that took place, also to subscribers that were unreachable at the time of publication.",
     ),
     Metric(
         "routed", "publication–subscriber pairs that brokers knew", "Outcome", "", _tally("routed"), of_routed=True,
         covers="publications", barred_by=_BY_REACH,
+        help="The sum over all publications of the subscribers that a broker on the route knew.",
     ),
     Metric(
         "duplicates", "duplicate deliveries", "Outcome", "less", _tally("duplicates"),
         covers="publications", moment="duplicate", of_delivered=True, obstacles=_TOTAL, barred_by=_BY_REACH,
+        help="The deliveries of a publication to a node that already had it.",
     ),
     # An entry that was lost during the warm-up can spoil the results afterwards, so this covers the whole run.
     Metric(
@@ -691,6 +698,7 @@ METRICS = (
         "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
         moment="costliest", of_delivered=True,
         obstacles=((DURATION, "transmissions_per_publication"),), barred_by=_BY_REACH,
+        help="How often all nodes together sent the publications, with retries.",
     ),
     Metric(
         "optimum", "optimum of all publications", "Cost", "", _optimum, counted=False, covers="publications",
@@ -705,9 +713,16 @@ METRICS = (
     Metric(
         "hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest",
         of_delivered=True, obstacles=((DURATION, "hops_per_delivery"),), barred_by=_BY_REACH,
+        help="The sum of the hops from the publisher to each subscriber that was reached.",
     ),
-    Metric("events", "engine events", "Cost", "less", lambda r: r.run.events, covers="run", obstacles=_TOTAL),
-    Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
+    Metric(
+        "events", "engine events", "Cost", "less", lambda r: r.run.events, covers="run", obstacles=_TOTAL,
+        help="The expired timers and the received messages of the whole run.",
+    ),
+    Metric(
+        "end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run",
+        help="The simulated time at which the run ended.",
+    ),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
         help="From the last fault until all layers are correct. It is not measured if the top layer lacks a judge, "
@@ -738,6 +753,7 @@ METRICS = (
         "legitimate_s", "time since when the {} is legitimate", "Healing", "less",
         lambda r: dict(zip(r.run.layers, r.run.since, strict=True)), family="layer", unit="s", counted=False,
         null_is_worst=True, covers="run", moment="legitimate", obstacles=_OF_HEALING, barred_by=_BY_CONNECTIVITY,
+        help="The simulated time, counted from the start of the run, since which the layer has been correct.",
     ),
     Metric(
         "wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end.", covers="state",
@@ -746,6 +762,7 @@ METRICS = (
     Metric(
         "sent", "transmissions of {}", "Messages", "less", lambda r: r.window.transmissions, family="message",
         obstacles=_OF_MESSAGES,
+        help="By all nodes.",
     ),
     Metric(
         "records", "subscriptions stored by {}", "Cost", "less", _records, family="nodes",
@@ -760,7 +777,11 @@ METRICS = (
         "mean", "mean of {}", "Cost", "", _own(Mean), family="observed", counted=False,
         help="The mean of the values that the protocol itself observes, at all nodes.",
     ),
-    Metric("travel", "{}", "Messages", "less", _costs, family="cost", obstacles=_OF_MESSAGES),
+    Metric(
+        "travel", "{}", "Messages", "less", _costs, family="cost", obstacles=_OF_MESSAGES,
+        help="Of a content-based protocol: the messages (overlay), their hops between routers (underlay), or "
+        "their hops between clients and routers (access).",
+    ),
     Metric(
         "dropped", "lost receptions ({})", "Messages", "less",
         lambda r: dict.fromkeys(REASONS, 0) | r.window.dropped, family="reason",
