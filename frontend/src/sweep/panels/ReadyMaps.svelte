@@ -35,7 +35,7 @@
             {#if isOpen}<p>{setting}</p>{/if}
             <div class="row last">
               <span class="row">
-                {#if href}<a class="mute" {href} target="_blank">Also on 802.15.4</a>{/if}
+                {#if href}<a class="mute" {href} target="_blank">Full results</a>{/if}
                 {#if isOpen}
                   <button
                     class="link"
