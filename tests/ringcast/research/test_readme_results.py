@@ -15,12 +15,8 @@ def test_the_readme_states_how_many_bytes_psvr_saves_where_it_wins():
 
 
 def test_the_readme_states_how_far_the_papers_yardstick_is_from_the_optimum():
-    point = {
-        "series": "T_D over optimum, smallest parent",
-        "nodes": "100",
-        "degree": "8",
-        "subscribers": "10",
-    }
+    point = {"nodes": "100", "degree": "8", "subscribers": "10"}
     with (ROOT / "docs" / "figures" / "psvr-7.csv").open(encoding="utf-8") as table:
-        (mean,) = (float(row["mean"]) for row in csv.DictReader(table) if point.items() <= row.items())
-    assert f"needs {mean:.0f} % more transmissions than the optimum" in README
+        rows = [row for row in csv.DictReader(table) if point.items() <= row.items()]
+    means = [float(row["mean"]) for row in rows if row["series"].startswith("T_D over optimum")]
+    assert f"needs {min(means):.0f} to {max(means):.0f} % more transmissions than the optimum" in README
