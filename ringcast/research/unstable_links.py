@@ -148,6 +148,7 @@ def judged(at: At) -> Iterator[maps.Row]:
 
 def write(folder: Path, on_progress: OnProgress) -> Path:
     """Tune and judge every cell, write the rows into `folder`, and return that file."""
-    cells = product(*(range(len(axis)) for axis in maps.values(maps.UNSTABLE)))
+    xs, ys = maps.values(maps.UNSTABLE)
+    cells = product(range(len(xs)), range(len(ys)))
     table = [row for at in tracked(cells, on_progress) for row in judged(at)]
     return maps.write_rows(folder / maps.TUNED_DATA.name, table)
