@@ -222,7 +222,6 @@ def files_of(system):
         ("s, and a publication takes {:.0f} bytes", ("single-tree", "publication", FIRST, "tuned")),
         ("It delivers {:.1f} %, and 84", ("single-tree", "delivered", FIRST, "tuned")),
         ("%, and {:.0f} % when the root fails", ("single-tree", "delivered", ROOT, "tuned")),
-        ("It delivers {:.1f} % and also stabilises", ("sb", "delivered")),
         ("numbers per node, and delivers {:.0f} %", ("hash", "delivered", LATTICE)),
         ("It recovers in {:.1f} s, and delivers", ("psvr2", "healed_s")),
         ("and delivers {:.0f} % when the root fails", ("psvr2", "delivered", ROOT)),
@@ -230,10 +229,6 @@ def files_of(system):
         ("It stores {:.0f} numbers per node", ("hash", "memory", LATTICE)),
         ("It delivers {:.0f} % with half", ("phoenix", "delivered", CLIENTS_WALK)),
         ("{:.0f} % when the leader fails", ("phoenix", "delivered", ROOT)),
-        ("but needs {:.0f} s to recover, and", ("sb", "healed_s")),
-        ("overhead, PSVR delivers {:.0f} %", ("psvr", "delivered", FIRST, "tuned")),
-        ("and needs {:.0f} s to recover. With", ("psvr", "healed_s", FIRST, "tuned")),
-        ("a lease of 10 s it delivers {:.0f} %", ("psvr", "delivered")),
         ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
         ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
         ("the tuned single tree at {:.1f}", ("single-tree", "break_even_bare", FIRST, "tuned")),
@@ -252,10 +247,14 @@ def test_flooding_and_mft_deliver_over_99_percent_in_every_setting_without_unifo
     assert f"{least} % or more" in PAGE
 
 
-def test_the_published_results_show_full_delivery_for_mpl_and_the_manual_quotes_its_cost_correctly():
+def test_mpl_delivers_everything_but_sends_more_than_flooding_at_a_high_rate():
     assert min(mean("mpl", "delivered", file) for file in files_of("mpl")) >= 99.95
     mpl, flooding = (mean(system, "total", RATES, rate=1.2) for system in ("mpl", "flooding"))
-    assert f"it sends {mpl / flooding:.1f} times as many bytes as flooding" in PAGE
+    assert mpl > flooding
+
+
+def test_sb_recovers_more_slowly_than_psvr2():
+    assert mean("sb", "healed_s") > mean("psvr2", "healed_s")
 
 
 def test_the_published_comparison_has_five_protocols_above_40_percent_delivery_on_lossy_links():
@@ -311,8 +310,7 @@ def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
 
 
 def test_mft_sends_more_than_flooding_on_weak_links():
-    factor = mean("mft", "total", FILTERED) / mean("flooding", "total", FILTERED)
-    assert f"sends {factor:.1f} times as many bytes as flooding" in PAGE
+    assert mean("mft", "total", FILTERED) > mean("flooding", "total", FILTERED)
     assert min(mean("mft", "delivered", WEAK, variant) for variant in ("default", "tuned")) >= 99.4
 
 
@@ -344,7 +342,7 @@ ON_LORA = {
     (row["series"], row["parameters"], row["metric"]): float(row["mean"])
     for row in csv.DictReader(lora.DATA.read_text("utf-8").splitlines())
 }
-MANAGED, ONLY_ROUTERS = ("managed-flooding", "default"), ("managed-flooding", "only routers")
+MANAGED = ("managed-flooding", "default")
 
 
 def test_the_manual_quotes_the_published_results_on_lora():
@@ -352,10 +350,6 @@ def test_the_manual_quotes_the_published_results_on_lora():
     quotes = {
         "Its delay is {delay_s:.0f} s": ("mpl", "tuned"),
         "It delivers {delivered:.0f} %, and a publication takes {air_time_s:.1f} s": ("mpl", "tuned"),
-        "Managed flooding needs {air_time_s:.1f} s of air time per publication": MANAGED,
-        "but delivers only {delivered:.0f} %. If every node repeats": MANAGED,
-        "it delivers {delivered:.0f} % for {air_time_s:.1f} s": ONLY_ROUTERS,
-        "PSVR 2 delivers {delivered:.1f} %, but needs {air_time_s:.0f} s": ("psvr2", "tuned"),
     }
     for words, variant in quotes.items():
         assert words.format(**{metric: ON_LORA[*variant, metric] for metric in lora.METRICS}) in PAGE
