@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
+import { longStep } from './long.ts'
 import { MESH, card, clickNode, cutLink, drawer, expect, live, newRun, openScenario } from './page.ts'
 import { openSession, showView, switchOff, until, watcherOf } from './page.ts'
 import { choosePane, expectPane } from './stage.ts'
@@ -23,7 +24,7 @@ async function shows(page: Page, moment: Moment): Promise<void> {
 
 const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 
-test('the address reproduces the run and the view @slow', async ({ page, context, server }) => {
+test('the address reproduces the run and the view @slow @more', async ({ page, context, server }) => {
   await openSession(page, MESH)
   const [opened, own] = [page.url(), await sessionOf(page)]
   const entries = await page.evaluate(() => history.length)
@@ -73,7 +74,7 @@ test('the address reproduces the run and the view @slow', async ({ page, context
     expect(address).not.toContain((JSON.parse(saved) as { token: string }).token)
   })
 
-  await test.step('a link from Share plays up to the moment and stops there', async () => {
+  await longStep('a link from Share plays up to the moment and stops there', async () => {
     await page.getByRole('button', { name: 'Share', exact: true }).click()
     const shared = await page.getByTestId('share-url').inputValue()
     await page.keyboard.press('Escape')

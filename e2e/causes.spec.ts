@@ -61,7 +61,7 @@ test('a publication shows its optimum, and a cause leads to one of its misses @s
   })
 })
 
-test('after a repair, the story has the optimum and still leads to old causes @slow', async ({ page }) => {
+test('after a repair, the story has the optimum and still leads to old causes @long', async ({ page }) => {
   const events = [
     ...GRID.events,
     { t: 14, do: 'restore-link', link: ['4', '1'] },
@@ -76,7 +76,7 @@ test('after a repair, the story has the optimum and still leads to old causes @s
   await expect(latestPublication(page).getByRole('button', { name: 'Causes' })).toBeVisible()
 })
 
-test('a saved picture of a comparison has the misses of the screen @slow', async ({ page }) => {
+test('a saved picture of a comparison has the misses of the screen @long', async ({ page }) => {
   // The misses are older than a minute, so no count of recent misses can stand in for them.
   const compare = [{ protocol: { name: 'single-tree', params: GRID.protocol.params } }]
   await openSession(page, { ...GRID, compare, duration_s: 120 })

@@ -18,6 +18,7 @@ import {
   writeCode,
 } from './editor.ts'
 import { test } from './fixtures.ts'
+import { ifLong } from './long.ts'
 import { clickNode, expect, followLink, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
@@ -56,7 +57,7 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
 
 test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//], reducedMotion: 'reduce' })
 
-test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow', async ({
+test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow @more', async ({
   page,
   context,
 }, info) => {
@@ -108,8 +109,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
   context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
 
   for (const [statement, says] of [
-    ['if v = 5: pass', /Compare with ==/],
-    ['print(hops)', /hops/],
+    ...ifLong<[string, RegExp]>(['if v = 5: pass', /Compare with ==/], ['print(hops)', /hops/]),
     ['while True: pass', /loop/i],
   ] as const)
     await test.step(`"${statement}" is reported at its source line`, async () => {

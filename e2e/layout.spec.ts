@@ -1,6 +1,7 @@
 /** Tests that no control, caption or drawn node is covered, cut off or missing, in every view and at every size. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { longStep } from './long.ts'
 import {
   clickable,
   clickNode,
@@ -364,7 +365,7 @@ test('nothing is covered in comparisons of two and four runs @slow', async ({ pa
   await expectPresented(page, 'a comparison', [paneSwitch(page), page.getByTestId('compared').last()])
 })
 
-test('nothing is covered in four runs with mobile nodes, their brokers and their routes @slow', async ({
+test('nothing is covered in four runs with mobile nodes, their brokers and their routes @long', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
@@ -390,7 +391,7 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   expect(4 + ((await xOf('s1')) - (await xOf('p'))) / pixelsPerMetre).toBeGreaterThan(154)
 })
 
-test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {
+test('the ring of one of four runs is legible beside the code @long', async ({ page }) => {
   await openFigure(page)
   await compareAll(page, ['Flooding', 'RingPS', 'Shen'])
   await showPane(page, 'overlay')
@@ -536,7 +537,7 @@ test('no node moves when a caption or a selection comes or goes, and the actions
   page,
 }) => {
   await openFigure(page)
-  await expectSteady(page, 'e')
+  await longStep('without the code', () => expectSteady(page, 'e'))
   await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
   await expectSteady(page, 'e')

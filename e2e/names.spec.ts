@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { expect, test } from './fixtures.ts'
+import { longStep } from './long.ts'
 import { clickNode, MESH, newRun, openSession } from './page.ts'
 import { caughtUp, drawn, written } from './pictures.ts'
 import { savedSvg } from './saved.ts'
@@ -65,7 +66,7 @@ async function expectNamesThroughRepair(page: Page): Promise<void> {
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(30)
 }
 
-test('the mesh keeps its names through a repair, on the ring and on compared maps @slow', async ({
+test('the mesh keeps its names through a repair, on the ring and on compared maps @slow @more', async ({
   page,
 }) => {
   await openSession(page, FAULTS)
@@ -117,7 +118,9 @@ test('the mesh keeps its names through a repair, on the ring and on compared map
     await page.setViewportSize({ width: 1366, height: 650 })
   })
 
-  await newRun(page, () => openSession(page, { ...FAULTS, compare: [{ protocol: { name: 'shen' } }] }))
-  await showPane(page, 'network')
-  await expectNamesThroughRepair(page)
+  await longStep('compared maps', async () => {
+    await newRun(page, () => openSession(page, { ...FAULTS, compare: [{ protocol: { name: 'shen' } }] }))
+    await showPane(page, 'network')
+    await expectNamesThroughRepair(page)
+  })
 })

@@ -23,7 +23,7 @@ import { coveredOrCut, drawnNetwork, missing, settled, type Size } from './uncov
 
 const PHONE: Size = [390, 844]
 const LAPTOP: Size = [1366, 650]
-const screens = (): Size[] => [...ifLong<Size>([1280, 720]), [1024, 768], PHONE, LAPTOP]
+const screens = (): Size[] => [...ifLong<Size>([1280, 720], [1024, 768]), PHONE, LAPTOP]
 /** Nodes of this radius have their names inside, px. */
 const NAMED = 9
 /** The story may shorten the title of a place or of a step of Why?. */
