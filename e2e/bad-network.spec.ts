@@ -2,7 +2,6 @@
 import type { Locator, Page, Route } from '@playwright/test'
 import { test as base } from './fixtures.ts'
 import { LATER_SCRIPT, holdLaterScript, laterScriptArrived } from './laterScript.ts'
-import { longStep } from './long.ts'
 import {
   MESH,
   card,
@@ -42,7 +41,7 @@ const comeOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatc
 
 test.use({ reducedMotion: 'reduce' })
 
-test('no vote is lost silently or counts twice, whatever fails @slow @more', async ({
+test('no vote is lost silently or counts twice, whatever fails @slow', async ({
   page,
   context,
   ownServer,
@@ -111,26 +110,23 @@ test('no vote is lost silently or counts twice, whatever fails @slow @more', asy
     await expect(state).toHaveText('1 answer. Your answer was counted.')
   })
 
-  await longStep(
-    'a phone whose connection was refused learns that the poll has ended without it',
-    async () => {
-      await ask('Closed?')
-      wifi.set('refuse')
-      await choose('Yes')
-      await showAnswers()
-      await repairNetwork()
-      await expect(state).toHaveText('0 answers. The question closed without your answer.')
-      await expect(poll(phone).getByRole('radio', { checked: true })).toHaveCount(0)
+  await test.step('a phone whose connection was refused learns that the poll has ended without it', async () => {
+    await ask('Closed?')
+    wifi.set('refuse')
+    await choose('Yes')
+    await showAnswers()
+    await repairNetwork()
+    await expect(state).toHaveText('0 answers. The question closed without your answer.')
+    await expect(poll(phone).getByRole('radio', { checked: true })).toHaveCount(0)
 
-      await ask('Removed?')
-      wifi.set('refuse')
-      await choose('Yes')
-      await page.getByRole('button', { name: 'Close the question' }).click()
-      await expect(poll(page)).toBeHidden()
-      await repairNetwork()
-      await expect(phone.getByTestId('notice')).toContainText('was closed without your answer')
-    },
-  )
+    await ask('Removed?')
+    wifi.set('refuse')
+    await choose('Yes')
+    await page.getByRole('button', { name: 'Close the question' }).click()
+    await expect(poll(page)).toBeHidden()
+    await repairNetwork()
+    await expect(phone.getByTestId('notice')).toContainText('was closed without your answer')
+  })
 
   await test.step('a suspended server keeps the poll, and the presenter’s action is not claimed', async () => {
     await ask('Suspended and restarted?')

@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { expect, test } from './fixtures.ts'
-import { longStep } from './long.ts'
 import { clickNode, MESH, newRun, openSession } from './page.ts'
 import { caughtUp, drawn, written } from './pictures.ts'
 import { savedSvg } from './saved.ts'
@@ -66,7 +65,7 @@ async function expectNamesThroughRepair(page: Page): Promise<void> {
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(30)
 }
 
-test('the mesh keeps its names through a repair, on the ring and on compared maps @slow @more', async ({
+test('the mesh keeps its names through a repair, on the ring and on compared maps @slow', async ({
   page,
 }) => {
   await openSession(page, FAULTS)
@@ -118,9 +117,7 @@ test('the mesh keeps its names through a repair, on the ring and on compared map
     await page.setViewportSize({ width: 1366, height: 650 })
   })
 
-  await longStep('compared maps', async () => {
-    await newRun(page, () => openSession(page, { ...FAULTS, compare: [{ protocol: { name: 'shen' } }] }))
-    await showPane(page, 'network')
-    await expectNamesThroughRepair(page)
-  })
+  await newRun(page, () => openSession(page, { ...FAULTS, compare: [{ protocol: { name: 'shen' } }] }))
+  await showPane(page, 'network')
+  await expectNamesThroughRepair(page)
 })

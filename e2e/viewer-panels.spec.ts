@@ -3,7 +3,6 @@ import type { Locator, Page } from '@playwright/test'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { test } from './fixtures.ts'
 import { LESSONS } from './lessons.ts'
-import { isLong } from './long.ts'
 import { expect, live, openSession, watcherOf } from './page.ts'
 import { textsOf } from './pictures.ts'
 import { lettersOf } from './saved.ts'
@@ -106,9 +105,7 @@ for (const name of LESSONS)
     },
   )
 
-test('a new poll comes before everything that a phone’s menu and header open @slow @more', async ({
-  page,
-}) => {
+test('a new poll comes before everything that a phone’s menu and header open @slow', async ({ page }) => {
   await openSession(page, {
     version: 1,
     topology: { kind: 'line', n: 3 },
@@ -152,8 +149,7 @@ test('a new poll comes before everything that a phone’s menu and header open @
     await expect(menu).toContainText('Set up a run')
     entries = await menu.locator('button').allInnerTexts()
   })
-  for (const entry of isLong() ? entries : entries.slice(0, 1))
-    await expectPollAfter(entry, () => choose(entry.trim()))
+  for (const entry of entries) await expectPollAfter(entry, () => choose(entry.trim()))
   for (const button of await header.locator('[aria-haspopup=dialog]:visible').all())
     await expectPollAfter((await button.getAttribute('aria-label')) ?? 'a button of the header', async () => {
       await button.tap()
