@@ -84,7 +84,12 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "figure", [long_unless(name not in DEAR, name) for name in FIGURES if not name.startswith(BY_THEMSELVES)]
+    "figure",
+    [
+        long_unless(name not in (*DEAR, "psvr-7"), name)
+        for name in FIGURES
+        if not name.startswith(BY_THEMSELVES)
+    ],
 )
 def test_a_paper_figure_writes_identical_csv_svg_and_verdict_files_when_made_twice(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]

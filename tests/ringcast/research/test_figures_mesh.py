@@ -62,7 +62,7 @@ def span(z: int, zones: int) -> float:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("interpreted")
-@pytest.mark.parametrize("matches", [1, 4])
+@pytest.mark.parametrize("matches", [1, long_unless(False, 4)])
 def test_message_counts_on_a_lattice_match_the_closed_form_formulas(matches: int) -> None:
     z, subscriptions, publications = 6, 400, 300
     cases = [topics(z, seed, subscriptions, publications, matches=matches) for seed in range(4)]

@@ -198,7 +198,7 @@ def _twins(driver: Path) -> list[dict]:
 
 
 @pytest.mark.usefixtures("own_registry")
-@pytest.mark.parametrize("is_plugin", [False, True])
+@pytest.mark.parametrize("is_plugin", [long_unless(False, False), True])
 def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: Path, is_plugin: bool) -> None:
     register(written(tmp_path))
     of = load_sweep({"version": 1, "base": GRID, "method": "compiled"}) if is_plugin else sweep()

@@ -12,6 +12,7 @@ from backend.settings import ROOT
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from spark_batch.spark import java
+from tests.engine.support import long_unless
 from tests.spark_batch.support import BASE, folder, ringcast, sweep
 
 
@@ -30,10 +31,10 @@ def test_a_dry_run_prints_an_estimate_and_writes_no_files(tmp_path: Path) -> Non
 def test_an_example_is_found_by_its_name_unless_a_file_has_that_name(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.setenv("PYTHONPATH", str(ROOT))
     monkeypatch.chdir(tmp_path)
-    Path("map-bytes").mkdir()  # as after `--out map-bytes`
+    Path("lora-hops").mkdir()  # as after `--out lora-hops`
     Path("density").write_text("{}")
     # The command reads and checks the document before it misses --out.
-    assert "--out: missing" in ringcast("sweep", "--resume", "map-bytes").stderr
+    assert "--out: missing" in ringcast("sweep", "--resume", "lora-hops").stderr
     assert "version: " in ringcast("sweep", "density").stderr
 
 
@@ -54,7 +55,7 @@ def test_a_dry_run_with_an_empty_cache_compiles_nothing_and_calls_its_estimate_r
     ("words", "document", "says"),
     [
         ((), {"axes": [{"path": "radoi.loss", "values": [1]}]}, "axes[0].path: radoi: unknown field"),
-        (("--master", "spork://here"), {}, "master: not a Spark master URL"),
+        long_unless(False, ("--master", "spork://here"), {}, "master: not a Spark master URL"),
         (("--master", "sc://CLOSED"), {}, "master: the master does not answer"),
         (("--conf", "memory=2g"), {}, "--conf: not a Spark setting"),
     ],

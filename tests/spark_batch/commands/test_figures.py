@@ -14,7 +14,7 @@ from tests.spark_batch.support import BASE
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [long_unless(x == "psvr-7", x) for x in ("psvr-7", "psvr-9", "psvr-10")])
+@pytest.mark.parametrize("name", [long_unless(x == "psvr-9", x) for x in ("psvr-7", "psvr-9", "psvr-10")])
 def test_figure_files_are_byte_identical_with_and_without_spark(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:

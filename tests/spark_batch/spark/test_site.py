@@ -83,6 +83,7 @@ def until_waiting(process):
     assert any(WAITING in line for line in process.stderr), f"it ended with {process.wait()}"
 
 
+@pytest.mark.long
 def test_a_sweep_waits_in_the_clusters_queue_until_it_is_cancelled_or_a_worker_joins(site, tmp_path):
     out, worker = folder(tmp_path / "out", SWEEP), Worker("--master", site.master)
     try:
