@@ -29,6 +29,8 @@ SAMPLE_FOR_COMBINATIONS = ("bremen", "Line", "file with positions", "file with q
 """A built-in network, a generated network, and files with positions and with link qualities."""
 SAMPLE_OF_EXAMPLES = ("psvr-walk", "out-of-reach")
 """An example with mobility, and one with another protocol and faults."""
+SAMPLE_OF_RADIOS = ("Ideal", "As measured", "Sleeping radios", "IEEE 802.15.4", "LoRa Long Fast")
+"""One preset of each kind of radio."""
 
 
 @pytest.fixture(scope="module")
@@ -208,10 +210,7 @@ def test_every_network_is_still_selectable_after_a_radio_and_a_protocol_were_sel
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "radio",
-    [long_unless(x["kind"] != "lora" or title == "LoRa Long Fast", title) for title, x in RADIOS.items()],
-)
+@pytest.mark.parametrize("radio", [long_unless(title in SAMPLE_OF_RADIOS, title) for title in RADIOS])
 def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selection(user, radio):
     topology = NETWORKS["file with qualities"] if radio == "As measured" else SMALL
     for name in BUILT_IN:

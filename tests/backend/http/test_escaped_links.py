@@ -14,6 +14,7 @@ from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from ringcast.cli import main
 from tests.backend.support import scenario
+from tests.engine.support import long_unless
 
 ROOT_PATH = "/teaching/ringcast"
 LINKS = [
@@ -94,7 +95,7 @@ def test_only_reading_requests_are_redirected(server):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("root_path", ["", ROOT_PATH])
+@pytest.mark.parametrize("root_path", ["", long_unless(False, ROOT_PATH)])
 def test_an_escaped_link_never_leads_off_the_server_or_into_a_header_or_markup(own_server, root_path):
     server = own_server(root_path=root_path)
     own = f"http://127.0.0.1:{server.port}{root_path}/"

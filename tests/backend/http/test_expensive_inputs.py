@@ -47,6 +47,22 @@ SETTINGS = {
     "ANSWER_S": "600",  # on a busy machine, a question must still reach its limit on CPU time first
     "MIN_FREE_MB": "0",
 }
+SAMPLE = (
+    "POST /api/networks",
+    "POST /api/scenarios/check",
+    "POST /api/links",
+    "GET /s/{hash}",
+    "POST /ringcast.html",
+    "POST /api/sessions",
+    "GET /api/sessions/{id}/scenario",
+    "GET /api/sessions/{id}/report",
+    "WS /ws/{id}",
+    "POST /api/sweeps/prepare",
+    "POST /api/sweeps/estimate",
+    "GET /api/sweeps/{id}/summary",
+    "DELETE /api/sweeps/{id}",
+)
+"""The routes that CI tries. They cover files, scenarios, links, live and parked sessions, and sweeps."""
 
 
 @contextmanager
@@ -156,14 +172,18 @@ def test_every_route_has_an_expensive_input():
         for route in router.api.routes
     }
     assert routes == set(_inputs())
+    assert routes >= set(SAMPLE)
 
 
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="it reads the peak of memory from /proc")
-@pytest.mark.parametrize("awaited", [1, long_unless(False, IN_ALL)])
+@pytest.mark.parametrize(
+    ("routes", "awaited"), [(SAMPLE, 1), long_unless(False, None, IN_ALL)], ids=["sample", "all"]
+)
 def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_visitor(
     tmp_path,
     page,  # noqa: F811
+    routes,
     awaited,
 ):
     with (
@@ -191,6 +211,8 @@ def test_the_most_expensive_inputs_neither_grow_the_server_nor_starve_another_vi
             )
 
             for ref, (route, requests) in enumerate(_inputs().items()):
+                if routes and route not in routes:
+                    continue
                 for sent in requests:
                     address = re.sub("|".join(names), lambda name: names[name[0]], sent.url)
                     response = _send(heavy, route.split()[0], address, sent.body)

@@ -8,6 +8,7 @@ from websockets.exceptions import InvalidStatus
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from tests.backend.support import Viewer, serving, settings_for
+from tests.engine.support import long_unless
 
 HOST, PORT, PROTO = "X-Forwarded-Host", "X-Forwarded-Port", "X-Forwarded-Proto"
 
@@ -118,11 +119,20 @@ def spellings(scheme, name, port):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "sent"), [("class.example", "class.example"), ("[2001:db8::1]", "[2001:db8:0:0::1]")]
-)
-@pytest.mark.parametrize(
-    ("scheme", "port", "suffix"),
-    [("https", 443, ""), ("http", 80, ""), ("https", 8443, ":8443"), ("http", 443, ":443")],
+    ("scheme", "port", "suffix", "name", "sent"),
+    [
+        long_unless(scheme == "https" and port == port_in_ci, scheme, port, suffix, name, sent)
+        for scheme, port, suffix in [
+            ("https", 443, ""),
+            ("http", 80, ""),
+            ("https", 8443, ":8443"),
+            ("http", 443, ":443"),
+        ]
+        for name, sent, port_in_ci in [
+            ("class.example", "class.example", 8443),
+            ("[2001:db8::1]", "[2001:db8:0:0::1]", 443),
+        ]
+    ],
 )
 def test_every_form_of_forwarded_headers_admits_only_the_public_origin(
     proxied, name, sent, scheme, port, suffix

@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from engine.compiled import cache, machine_code
+from tests.engine.support import long_unless
 
 SOURCE = "def triple(x):\n    return 3 * x\n"
 
@@ -53,7 +54,9 @@ def had_to_compile(x=7):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("damage", [*DAMAGE, "missing"])
+@pytest.mark.parametrize(
+    "damage", [long_unless(x in ("cut", "flipped", "missing"), x) for x in (*DAMAGE, "missing")]
+)
 def test_damaged_or_missing_cache_files_are_rebuilt(damage):
     assert had_to_compile()
     place = cache.folder(SOURCE)

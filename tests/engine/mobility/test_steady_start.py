@@ -18,6 +18,7 @@ from engine.run.setup.settled import settled
 from engine.scenario.automatic.record import automatic_values
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import as_document, load_scenario
+from tests.engine.support import long_unless
 
 WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 5}
 ONE_METRE = {"kind": "trace", "paths": {"7": [[0, 50, 50], [100, 51, 50]]}}
@@ -91,7 +92,7 @@ def degrees(given):
         ("ideal", {"nodes": 20}),
         ("ideal", {"width_m": 900, "height_m": 100, "nodes": 30}),
         ("log-distance", {"pause_s": 10}),
-        ("lora", {}),
+        long_unless(False, "lora", {}),
     ],
 )
 def test_the_mean_degree_is_the_written_one_at_the_start_and_later(radio, settings):

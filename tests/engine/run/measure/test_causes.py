@@ -21,7 +21,7 @@ from engine.run.measure.causes.kinds import CAUSES
 from engine.run.measure.causes.misses import causes_now, causes_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import document_of, play, publish, subscribe, walkers
+from tests.engine.support import document_of, long_unless, play, publish, subscribe, walkers
 
 pytestmark = pytest.mark.slow
 
@@ -380,7 +380,14 @@ def stored(run):
     return Run.resume(json.loads(json.dumps(run.snapshot())), trace="none")
 
 
-@pytest.mark.parametrize("protocol", [name for name, spec in BUILT_IN.items() if spec.services])
+@pytest.mark.parametrize(
+    "protocol",
+    [
+        long_unless(name in ("psvr", "flooding", "hash", "mft", "aodv"), name)
+        for name, spec in BUILT_IN.items()
+        if spec.services
+    ],
+)
 def test_the_causes_add_up_and_are_the_same_live_at_the_end_and_in_a_replay(protocol):
     plain = play(stormy(protocol), trace="none", judged=False)
     run, shown = read_live(stormy(protocol), "interpreted", stored)

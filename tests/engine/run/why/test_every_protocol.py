@@ -10,7 +10,7 @@ from engine.run.why.json_data import as_json_data
 from engine.run.why.replays import Replays, Restored
 from engine.run.why.variables import Source
 from tests.engine.run.why.test_why import again
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, long_unless, play, publish, subscribe
 
 STORM = {"t": 0, "do": "storm", "link_flaps_per_s": 0.3, "crashes_per_s": 0.05}
 
@@ -23,7 +23,14 @@ def stormy(protocol, n, degree, workload, loss):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", [x for x, spec in PROTOCOLS.items() if "publish" in spec.services])
+@pytest.mark.parametrize(
+    "protocol",
+    [
+        long_unless(x in ("psvr", "hash", "mft", "mpl"), x)
+        for x, spec in PROTOCOLS.items()
+        if "publish" in spec.services
+    ],
+)
 def test_the_first_and_the_last_miss_get_an_answer(protocol):
     workload = {"publishers": 3, "subscribers": 3, "subscribe_s": 6, "start_s": 10, "end_s": 20}
     document = stormy(protocol, 8, 3, workload, 0.8 if protocol == "mpl" else 0.2)

@@ -58,6 +58,11 @@ def delivery_ratio(given, seeds=SEEDS):
     return sum(filter(None, rows["delivered"])) / sum(filter(None, rows["expected"]))
 
 
+def is_in_sample(radio, nodes, protocol):
+    """CI tries PSVR on every radio, and every protocol on a radio that is fast enough for some and too slow for others."""
+    return (nodes, protocol) == (10, "psvr") or (nodes, radio) == (50, "lora/short-fast")
+
+
 @cache
 def with_defaults(radio, nodes, protocol):
     return delivery_ratio(scenario(radio, nodes, protocol))
@@ -66,7 +71,7 @@ def with_defaults(radio, nodes, protocol):
 @pytest.mark.parametrize(
     ("radio", "nodes", "protocol"),
     [
-        long_unless(nodes < 150, radio, nodes, name)
+        long_unless(is_in_sample(radio, nodes, name), radio, nodes, name)
         for name in PROTOCOLS
         for radio in RADIOS
         if RADIOS[radio]
