@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test'
 import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
-import { longStep } from './long.ts'
 import { MESH, card, clickNode, cutLink, drawer, expect, live, newRun, openScenario } from './page.ts'
 import { openSession, showView, switchOff, until, watcherOf } from './page.ts'
 import { choosePane, expectPane } from './stage.ts'
@@ -24,7 +23,7 @@ async function shows(page: Page, moment: Moment): Promise<void> {
 
 const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 
-test('the address reproduces the run and the view @slow @more', async ({ page, context, server }) => {
+test('the address reproduces the run and the view @slow', async ({ page, context, server }) => {
   await openSession(page, MESH)
   const [opened, own] = [page.url(), await sessionOf(page)]
   const entries = await page.evaluate(() => history.length)
@@ -74,7 +73,7 @@ test('the address reproduces the run and the view @slow @more', async ({ page, c
     expect(address).not.toContain((JSON.parse(saved) as { token: string }).token)
   })
 
-  await longStep('a link from Share plays up to the moment and stops there', async () => {
+  await test.step('a link from Share plays up to the moment and stops there', async () => {
     await page.getByRole('button', { name: 'Share', exact: true }).click()
     const shared = await page.getByTestId('share-url').inputValue()
     await page.keyboard.press('Escape')

@@ -1,26 +1,21 @@
 /** Tests the documentation site on a server, on a static host and from the disk. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { isLong } from './long.ts'
 import { expect } from './page.ts'
 import { palette } from './palette.ts'
 
-/** Finds a system by the search, and runs it in its page unless `runs` is false. Nothing comes from another host. */
-async function findAndRun(page: Page, runs = true): Promise<void> {
+/** Finds a system by the search, and runs it in its page. Nothing comes from another host. */
+async function findAndRun(page: Page): Promise<void> {
   const hosts = new Set<string>()
   page.on('request', (request) => hosts.add(new URL(request.url()).hostname))
   await page.getByRole('textbox', { name: 'Search' }).pressSequentially('Phoenix')
   await page.locator('.md-search-result a[href$="systems/phoenix.html"]').click()
-  const start = page.getByRole('button', { name: 'Run it here' })
-  await expect(start).toBeVisible()
-  if (runs) {
-    await start.click()
-    const frame = await (await page.locator('.demo iframe').elementHandle())?.contentFrame()
-    if (!frame) throw new Error('the run has no frame')
-    await frame.waitForFunction(
-      () => window.ringcast?.playing && window.ringcast.node('s1') && window.ringcast.t > 40,
-    )
-  }
+  await page.getByRole('button', { name: 'Run it here' }).click()
+  const frame = await (await page.locator('.demo iframe').elementHandle())?.contentFrame()
+  if (!frame) throw new Error('the run has no frame')
+  await frame.waitForFunction(
+    () => window.ringcast?.playing && window.ringcast.node('s1') && window.ringcast.t > 40,
+  )
   expect([...hosts].filter((host) => host && host !== '127.0.0.1')).toEqual([])
 }
 
@@ -40,10 +35,10 @@ for (const [host, tag] of [
     await findAndRun(page)
   })
 
-test('search and embedded runs work in documentation that is opened from the disk @slow @more', async ({
+test('search and embedded runs work in documentation that is opened from the disk @long', async ({
   page,
   staticHost,
 }) => {
   await page.goto(new URL('docs/index.html', staticHost.file).href)
-  await findAndRun(page, isLong())
+  await findAndRun(page)
 })

@@ -18,7 +18,6 @@ import {
   writeCode,
 } from './editor.ts'
 import { test } from './fixtures.ts'
-import { ifLong } from './long.ts'
 import { clickNode, expect, followLink, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
@@ -57,7 +56,7 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
 
 test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//], reducedMotion: 'reduce' })
 
-test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow @more', async ({
+test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow', async ({
   page,
   context,
 }, info) => {
@@ -109,7 +108,8 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
   context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
 
   for (const [statement, says] of [
-    ...ifLong<[string, RegExp]>(['if v = 5: pass', /Compare with ==/], ['print(hops)', /hops/]),
+    ['if v = 5: pass', /Compare with ==/],
+    ['print(hops)', /hops/],
     ['while True: pass', /loop/i],
   ] as const)
     await test.step(`"${statement}" is reported at its source line`, async () => {

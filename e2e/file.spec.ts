@@ -1,6 +1,5 @@
 /** Tests opening network, movement and scenario files. */
 import { test } from './fixtures.ts'
-import { isLong } from './long.ts'
 import {
   conditions,
   dropFile,
@@ -48,8 +47,8 @@ const WRONG = [
   ],
 ] as const
 
-test('an invalid file gets an error message, and the current run continues @slow @more', async ({ page }) => {
-  for (const [name, content, says] of isLong() ? WRONG : WRONG.slice(0, 2)) {
+test('an invalid file gets an error message, and the current run continues @slow', async ({ page }) => {
+  for (const [name, content, says] of WRONG) {
     const before = await page.evaluate(() => ({ session: window.ringcast.session, t: window.ringcast.t }))
     await page
       .getByTestId('file')

@@ -1,7 +1,6 @@
 /** Tests that no control, caption or drawn node is covered, cut off or missing, in every view and at every size. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { longStep } from './long.ts'
 import {
   clickable,
   clickNode,
@@ -537,7 +536,7 @@ test('no node moves when a caption or a selection comes or goes, and the actions
   page,
 }) => {
   await openFigure(page)
-  await longStep('without the code', () => expectSteady(page, 'e'))
+  await expectSteady(page, 'e')
   await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
   await expectSteady(page, 'e')

@@ -1,6 +1,5 @@
 /** Tests the journey of somebody who tries a flooding rule on a LoRa mesh of their own. */
 import { test } from './fixtures.ts'
-import { longStep } from './long.ts'
 import {
   MESH,
   card,
@@ -86,7 +85,7 @@ test('the count of measured links follows the antenna height, and the run has th
   await expect(count.getByTestId('caution')).toBeInViewport({ ratio: 1 })
 })
 
-test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is compared and shared @slow @more', async ({
+test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is compared and shared @slow', async ({
   page,
 }) => {
   const panel = setupPanel(page)
@@ -155,7 +154,7 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await discardChanges(page)
   })
 
-  await longStep('a lower hop limit is compared side by side, and the link opens both runs', async () => {
+  await test.step('a lower hop limit is compared side by side, and the link opens both runs', async () => {
     await openParameters(page)
     await panel.getByLabel('hop_limit').fill('0')
     await panel.getByRole('button', { name: 'Compare with Managed flooding', exact: true }).click()

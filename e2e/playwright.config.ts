@@ -21,8 +21,7 @@ export default defineConfig<object, PerWorker>({
   projects: [
     { name: 'server' },
     { name: 'static host @long', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
-    { name: 'more window sizes @long', testMatch: ['layout.spec.ts', 'room.spec.ts'], grep: /@slow/ },
-    { name: 'more cases @long', grep: /@more/ },
+    { name: 'more window sizes @long', testMatch: ['layout.spec.ts', 'room.spec.ts'] },
   ],
   use: {
     browserName: 'chromium',

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { longStep } from './long.ts'
 import { expect, openSession } from './page.ts'
 import { caughtUp } from './pictures.ts'
 import { inkInResvg, misplaced, useKnownFont, type Ink } from './resvg.ts'
@@ -104,20 +103,18 @@ async function expectAsInPng(page: Page, words: string[]): Promise<void> {
 
 test.beforeEach(({ page }) => useKnownFont(page))
 
-test('resvg draws the texts of a saved picture where the PNG has them @slow @more', async ({ page }) => {
+test('resvg draws the texts of a saved picture where the PNG has them @slow', async ({ page }) => {
   await openSession(page, SCENARIO)
   await stepTo(page, 31)
   await caughtUp(page)
   await test.step('the map and the ring', () => expectAsInPng(page, ['Virtual ring:', 'p0', 'n16']))
 
-  await longStep('the air view', async () => {
-    await page.goto('about:blank')
-    await openSession(page, ON_AIR)
-    await stepTo(page, 4)
-    await page.keyboard.press('h')
-    await expect(page.getByTestId('air-chart')).toBeVisible()
-    await expectAsInPng(page, ['A', 'B', 'sends'])
-  })
+  await page.goto('about:blank')
+  await openSession(page, ON_AIR)
+  await stepTo(page, 4)
+  await page.keyboard.press('h')
+  await expect(page.getByTestId('air-chart')).toBeVisible()
+  await test.step('the air view', () => expectAsInPng(page, ['A', 'B', 'sends']))
 })
 
 test('resvg draws the texts of a saved chart where the page has them @slow', async ({ page }) => {
