@@ -1,6 +1,7 @@
 """Implements ./test: it sets up the clone, and calls the linters, the type checkers and the test runners."""
 
 import shlex
+from collections.abc import Callable
 from threading import Thread
 
 from engine.argument_parser import Parser
@@ -66,8 +67,8 @@ def main(*argv: str) -> int:
     parser = Parser(prog="./test", description=DESCRIPTION)
     parser.add_argument("group", nargs="?", choices=TESTS, default="fast", help="the default is fast")
     group = parser.parse_args(argv).group
-    set_up(all_parts=group != "fast")
-    return run(TESTS[group], BESIDE[group])
+    set_up(all_parts=False)
+    return run(TESTS[group], BESIDE[group], None if group == "fast" else _build_other_parts)
 
 
 def set_up(*, all_parts: bool = True) -> None:
@@ -75,13 +76,20 @@ def set_up(*, all_parts: bool = True) -> None:
     install.install(tools=True)
     install.build()
     if all_parts:
-        static_page.build()
-        docs.build()
-        install.prepare_spark()
+        _build_other_parts()
 
 
-def run(tests: dict[str, str], beside: dict[str, str]) -> int:
-    """Run two sequences of commands at the same time, name those that failed, and return 0 if all of them passed."""
+def _build_other_parts() -> None:
+    static_page.build()
+    docs.build()
+    install.prepare_spark()
+
+
+def run(tests: dict[str, str], beside: dict[str, str], prepare: Callable[[], None] | None = None) -> int:
+    """Run two sequences of commands at the same time, name those that failed, and return 0 if all of them passed.
+
+    `prepare` builds what only `tests` need. It uses one core, so `beside` does not wait for it.
+    """
     env = {name: value for name, value in environment().items() if not name.startswith(NOT_INHERITED)}
     codes: dict[str, int] = {}
 
@@ -94,6 +102,8 @@ def run(tests: dict[str, str], beside: dict[str, str]) -> int:
 
     thread = Thread(target=run_beside, daemon=True)  # its command ends with this process
     thread.start()
+    if prepare:
+        prepare()
     for name, command in tests.items():
         say(command)
         codes[name] = run_logged(shlex.split(command), None, env | SETTINGS)
