@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { violations } from './axe.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, node, openSession, rested, speed, until } from './page.ts'
-import { textsOf } from './pictures.ts'
+import { caughtUp, textsOf } from './pictures.ts'
 import { missedMarks, sentence, story } from './story.ts'
 import { pause, play, timeButton } from './time.ts'
 
@@ -39,6 +39,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await play(page)
   await until(page, () => window.ringcast.t > 55)
   await pause(page)
+  await caughtUp(page)
   await speed(page, 10)
   await rested(page)
   let digest = await page.evaluate(() => window.ringcast.digest)
@@ -84,6 +85,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await repeated.evaluate(({ restore }) => restore())
     await page.mouse.move(5, 5)
     await pause(page)
+    await caughtUp(page)
     await rested(page)
     digest = await page.evaluate(() => window.ringcast.digest)
   })
@@ -124,6 +126,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('the preview returns, and heals with the network', async () => {
     await expect(label).toContainText('From r: reaches both subscribers')
     await pause(page)
+    await caughtUp(page)
     await rested(page)
     // Node a keeps the mark of its miss, and gets no mark of the preview.
     await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed/)
@@ -141,6 +144,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await timeButton(page, 'Play').press('Enter') // a click would move the pointer
     await expect(label).toContainText(/From d:.*Press P to publish/s)
     await pause(page)
+    await caughtUp(page)
   })
 
   await test.step('a command that is confirmed late does not end the preview of the next node', async () => {
