@@ -3,12 +3,9 @@
  *
  * The page runs on a fake clock, and the server simulates only up to the time of each frame. So a slow machine drops none.
  */
-import { execFileSync } from 'node:child_process'
-import { rmSync } from 'node:fs'
-import { type Page, type WebSocketRoute, chromium } from '@playwright/test'
-import { ARGUMENTS, findBrowser } from './browser.ts'
+import type { Page, WebSocketRoute } from '@playwright/test'
+import { makePicture } from './manualPicture.ts'
 import { openSession } from './page.ts'
-import { Server } from './server.ts'
 
 const FRAMES = 'build/frames'
 const FRAME_MS = 48 // three animation frames of the fake clock
@@ -108,15 +105,5 @@ async function record(page: Page, url: string): Promise<void> {
   await film(70, 0.17)
 }
 
-rmSync(FRAMES, { recursive: true, force: true })
-const browser = await chromium.launch({ ...(await findBrowser()), args: ARGUMENTS })
-const server = await Server.start()
-try {
-  const page = await browser.newPage({ viewport: { width: CLIP.width, height: CLIP.y + CLIP.height } })
-  page.setDefaultTimeout(120_000)
-  await record(page, server.url)
-} finally {
-  await browser.close()
-  await server.dispose()
-}
-execFileSync('.venv/bin/python', ['-m', 'docs_site.gif', FRAMES, 'docs/images/intervals.gif'])
+const viewport = { width: CLIP.width, height: CLIP.y + CLIP.height }
+await makePicture('docs/images/intervals.gif', FRAMES, { viewport }, record)

@@ -1,10 +1,8 @@
 /** Takes the manual's labelled picture of the screen: `make picture`. The tour explains its numbers. */
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { type Locator, type Page, type WebSocketRoute, chromium } from '@playwright/test'
-import { ARGUMENTS, findBrowser } from './browser.ts'
+import type { Locator, Page, WebSocketRoute } from '@playwright/test'
+import { makePicture } from './manualPicture.ts'
 import { card, clickNode, conditions, openSession, rested } from './page.ts'
-import { Server } from './server.ts'
 import { sentence } from './story.ts'
 
 const FRAMES = 'build/screen'
@@ -51,14 +49,5 @@ async function take(page: Page, url: string): Promise<void> {
   await page.screenshot({ path: `${FRAMES}/screen.png`, animations: 'disabled' })
 }
 
-const browser = await chromium.launch({ ...(await findBrowser()), args: ARGUMENTS })
-const server = await Server.start()
-try {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 760 }, reducedMotion: 'reduce' })
-  page.setDefaultTimeout(120_000)
-  await take(page, server.url)
-} finally {
-  await browser.close()
-  await server.dispose()
-}
-execFileSync('.venv/bin/python', ['-m', 'docs_site.gif', FRAMES, 'docs/images/screen.png'])
+const viewport = { width: 1280, height: 760 }
+await makePicture('docs/images/screen.png', FRAMES, { viewport, reducedMotion: 'reduce' }, take)
