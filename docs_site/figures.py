@@ -24,7 +24,7 @@ NOTES = {
     "psvr-stabilisation": "This is our own measurement. The paper says that PSVR eventually recovers from any fault"
     " (§4.4), and states no bound for that time. The rounds end with"
     " [the healing time](../stabilisation.md#the-healing-time).",
-    "psvr2": "This figure belongs to no paper. It compares [PSVR 2](../psvr2.md), this project's variant, with its rivals."
+    "psvr2": "This figure belongs to no paper. It compares [PSVR 2](../psvr2.md), our variant, with other protocols."
     " Only PSVR 2 falls back to flooding, and its timers were chosen for it, whereas the line *PSVR* has a lease of 10 s.",
     "systems": "Only PSVR 2 floods a publication that it cannot route, and the protocols' timers differ."
     " [With equal timers and without that fallback](../comparison.md#equal-timers-and-equal-fallbacks), most of PSVR 2's"
@@ -38,14 +38,14 @@ SETTINGS = {
     "psvr-10": 'Its `log-distance` radio has `"mac": "simple"`.',
     "psvr-11": f"{_SIMPLE}. {_DECLARED}",
     **dict.fromkeys(("psvr-joining", "psvr-channels", "psvr-stabilisation"), f"{_IDEAL} {_DECLARED}"),
-    "psvr2": f"{_SIMPLE}, and `ideal` for recovery times. {_DECLARED}",
+    "psvr2": f"{_SIMPLE}, and `ideal` for healing times. {_DECLARED}",
     "ringps": f"{_SIMPLE} in the lossy runs, and otherwise `ideal`. {_DECLARED}",
     **dict.fromkeys(("hash", "spine"), f"{_IDEAL} {_DECLARED} Routes have the fewest hops."),
     "mft": f"{_SIMPLE}. {_DECLARED}",
     **dict.fromkeys(
         ("systems", "tuning"),
         f"The radio is `ideal`, unless a setting names another radio. {_DECLARED} Traffic starts at 80 s,"
-        " and costs include [the start-up](../comparison.md#the-start-up).",
+        " and costs count from then on.",
     ),
 }
 """The settings that Ringcast would otherwise choose, by figure, or for a whole page by the prefix of its figures."""

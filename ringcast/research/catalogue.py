@@ -85,7 +85,7 @@ def _data(about: str, measure: Callable[[], Callable[[OnProgress], list[Cell]]])
 
 STUDIES = {
     "convergence": _random_cases(
-        "corrupt every variable in networks of up to 60 nodes, and print the recovery times",
+        "corrupt every variable in networks of up to 60 nodes, and print the healing times",
         1_000,
         lambda: convergence.study,
     ),

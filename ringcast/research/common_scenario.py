@@ -21,6 +21,7 @@ BASE = {
         {"t": 60, "do": "fail-node", "nodes": {"role": "router", "count": 1}},
         {"t": 70, "do": "restore-node", "nodes": {"role": "failed"}},
     ],
+    "warmup_s": TRAFFIC_S,
     "duration_s": 130,
 }
 FIRST, COLLIDING, WALKING = "36 nodes", "Frames collide", "Everybody walks"

@@ -40,17 +40,18 @@ QUIET_TREE: Params = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "r
 EARLY_RENEWAL: Params = {"early_renewals": 3}
 """Ringcast's option for the protocols whose subscriptions name ring positions."""
 
-WATCH_S = 120
+WARMUP_S, WATCH_S = 80, 120
 SCENARIO = varied(
     BASE,
     {
         "workload.subscribe_s": 40,
-        "workload.start_s": 80,
+        "workload.start_s": WARMUP_S,
         "workload.end_s": 140,
         "events": [
             {"t": 100, "do": "fail-node", "nodes": {"role": "router", "count": 1}},
             {"t": 110, "do": "restore-node", "nodes": {"role": "failed"}},
         ],
+        "warmup_s": WARMUP_S,
         "duration_s": 110 + WATCH_S,
     },
 )

@@ -72,8 +72,6 @@ COLOURS = {
     "flooding": "#999999",
 }
 RADIOS: dict[str, dict[str, Any]] = {"": {}, ", slow fading": {"radio.fading_db": 3.0}}
-OVERHEADS = {"": ("no more", 1.0), ", slow fading": ("at most an eighth more", 1.125)}
-"""By radio: how much control overhead docs/psvr2.md claims for PSVR 2, in words and as a multiple of Shen's."""
 FAULT_S = 100.0
 HEALING_S = 150.0  # how long to watch; who takes longer counts with that
 CLOSE = 0.05  # as in Fig. 8
@@ -82,7 +80,7 @@ METRICS = {
     "ratio": "delivered (%)",
     "messages": "transmissions per delivery",
     "upkeep": "control transmissions per node and second",
-    "healed_failure": "recovery from a failure (s): ideal radio, hello 1 s",
+    "healed_failure": "healing time after a failure (s): ideal radio, hello 1 s",
 }
 
 
@@ -229,32 +227,27 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             judge(
                 f"PSVR 2 recovers at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
-                f"recovery time in seconds at degree {degrees}: PSVR 2 {means(psvr2)}; {QUICK_PSVR}: {means(psvr)}; "
+                f"healing time in seconds at degree {degrees}: PSVR 2 {means(psvr2)}; {QUICK_PSVR}: {means(psvr)}; "
                 f"PSVR with declared periods {means(line(cells, 'PSVR', metric))}",
                 [all_of(at_most(ratio(a, b), 0.5) for a, b in zip(psvr2, psvr, strict=True))],
                 "The runs use the ideal radio, and both protocols have the same periods for hellos, the tree and the "
-                "ring. PSVR waits for its leases, and runs without Ringcast's early renewals. Recovery times are capped at "
+                "ring. PSVR waits for its leases, and runs without Ringcast's early renewals. Healing times are capped at "
                 f"{HEALING_S:g} s.",
                 whose="own",
             )
         )
-    for suffix, (words, factor) in OVERHEADS.items():
+    for suffix in RADIOS:
         psvr2, shen, slow_shen = (
             line(cells, title + suffix, "upkeep") for title in ("PSVR 2", QUIET_SHEN, SLOW_SHEN)
         )
         verdicts.append(
             Verdict(
-                f"PSVR 2 has {words} control overhead than Shen's protocol on the same tree with tables every 2 s{suffix}",
+                f"PSVR 2 has no more control overhead than Shen's protocol on the same tree with tables every 2 s{suffix}",
                 "docs/psvr2.md",
                 f"control transmissions per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
-                finding(all(a.mean <= factor * b.mean for a, b in zip(psvr2, shen, strict=True))),
+                finding(all(a.mean <= b.mean for a, b in zip(psvr2, shen, strict=True))),
                 "The finding holds for the means at every density. It fails if Shen's protocol sends its "
-                f"tables every 4 s, which needs only {means(slow_shen)} transmissions."
-                + (
-                    " The bound was taken from measurements of these runs, and is no prediction."
-                    if factor > 1
-                    else ""
-                ),
+                f"tables every 4 s, which needs only {means(slow_shen)} transmissions.",
                 whose="own",
             )
         )
@@ -272,7 +265,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
         *panels[0].get_legend_handles_labels(), loc="outside upper center", ncols=4, frameon=False, fontsize=9
     )
     figure.supxlabel(
-        f"mean number of neighbours ({NODES} nodes); dashed: slow fading; hello every 2 s, except for recovery",
+        f"mean number of neighbours ({NODES} nodes); dashed: slow fading; hello every 2 s, except for healing times",
         color=GREY,
         fontsize=10,
     )

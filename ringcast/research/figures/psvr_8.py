@@ -90,6 +90,7 @@ def document(plan: Plan) -> dict[str, Any]:
             "start_s": plan.start_s,
             "end_s": plan.end_s - LAST_PUBLICATION_S,
         },
+        "warmup_s": plan.start_s,
         "duration_s": plan.end_s,
     }
 

@@ -14,6 +14,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
 from ringcast.research.figures.result import standings_by_delivery
 from ringcast.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
+from ringcast.research.tuning import WARMUP_S
 lazy from backend.jobs import parquet, results  # pyarrow is optional, and simulating does not need it
 
 VARIANTS = (DEFAULT, TUNED_VARIANT)
@@ -46,9 +47,14 @@ def _scaled(name: str, factor: float) -> Callable[[Row], float | None]:
     return lambda row: None if row[name] is None else factor * row[name]
 
 
+def _measured_s(row: Row) -> float:
+    """Return the time in which a run's bytes and publications were counted."""
+    return float(row["end_s"] - WARMUP_S)
+
+
 def _a_node_a_second(name: str) -> Callable[[Row], float]:
     """Return a function that reads a column of a row, per node and second."""
-    return lambda row: row[name] / row["nodes"] / row["end_s"]
+    return lambda row: row[name] / row["nodes"] / _measured_s(row)
 
 
 COLUMNS = {
@@ -66,7 +72,7 @@ COLUMNS = {
     "memory": Column(
         "numbers per node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]
     ),
-    "healed_s": Column("recovery time, s", 1, lambda row: row["healed_s"]),
+    "healed_s": Column("healing time, s", 1, lambda row: row["healed_s"]),
 }
 
 
@@ -159,7 +165,7 @@ class Runs:
 
     def publications_per_s(self, point: Point) -> list[float]:
         """Return for each run the mean publication rate of all publishers together."""
-        return [row["publications"] / row["end_s"] for row in self.of(point)]
+        return [row["publications"] / _measured_s(row) for row in self.of(point)]
 
     def differences(self, a: Point, b: Point, metric: str) -> list[float]:
         """Return the metric at sweep point `a` minus that at `b`, for each seed where both have a value."""
@@ -177,7 +183,7 @@ class Runs:
         pairs = zip(self.of(point), self.of(flooding), strict=True)
         # For each seed: the protocol's control bytes per second beyond flooding's, and the bytes it saves per publication.
         extra_overheads = [
-            (row["bytes_for.upkeep"] - hellos * flooding_row["bytes_for.upkeep"]) / row["end_s"]
+            (row["bytes_for.upkeep"] - hellos * flooding_row["bytes_for.upkeep"]) / _measured_s(row)
             for row, flooding_row in pairs
         ]
         savings = self.differences(flooding, point, "publication")

@@ -16,7 +16,7 @@ from ringcast.research.figures.evidence import Outcome, all_of, any_of, at_most,
 from ringcast.research.figures.parallel import map_calls
 from ringcast.research.figures.result import OPEN, Cell, FigureResult, Verdict, cell, standings_by_delivery
 from ringcast.research.figures.tuning_plot import REPORTED, TUNING, Curve, Point, curves, draw
-from ringcast.research.tuning import PUBLISHED, SCENARIO, WATCH_S, Score
+from ringcast.research.tuning import PUBLISHED, SCENARIO, WARMUP_S, WATCH_S, Score
 
 
 class Plan(NamedTuple):
@@ -37,7 +37,9 @@ METRICS: dict[str, Callable[[Row], float]] = {
     "healing_s": lambda row: WATCH_S if row.get("healed_s") is None else row["healed_s"],
     "healed": lambda row: 100.0 * (row.get("healed_s") is not None),
     "delivered": lambda row: 100 * row["delivered"] / row["expected"],
-    "upkeep_bytes": lambda row: row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / row["end_s"],
+    "upkeep_bytes": lambda row: (
+        row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / (row["end_s"] - WARMUP_S)
+    ),
 }
 """The fields of a Score, and bytes. Control overhead is per node and second."""
 HEALING = ("healing_s", "healed")  # left out for a system that has no judge
@@ -133,7 +135,7 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
             )
             results.append(
                 judge(
-                    f"For the same recovery time, PSVR 2 has less control overhead than {rivals_text}, measured in {unit}",
+                    f"For the same healing time, PSVR 2 has less control overhead than {rivals_text}, measured in {unit}",
                     "docs/psvr2.md",
                     f"protocols that recover as fast with less overhead, at the {len(psvr2_front)} points of PSVR 2's "
                     f"curve: {winners_text or 'none'}",

@@ -80,7 +80,7 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
         )
     runs = by_system[REFERENCE].published["upkeep"].n
     figure.supxlabel(
-        f"Recovery time (s), means of {runs} runs. Lower left is better. Square: as published. Ring: tuned. "
+        f"Healing time (s), means of {runs} runs. Lower left is better. Square: as published. Ring: tuned. "
         "Grey: PSVR 2.\nA number counts the runs that did not "
         f"recover; each enters the mean with {WATCH_S} s. Dotted: recovery is not measured.",
         color=GREY,

@@ -77,5 +77,5 @@ def measure(document: Document) -> tuple[float, ...]:
         100 * row["duplicates"] / row["expected"],
         row["transmissions"] / max(1, row["delivered"]),
         row["upkeep.structure"] + row["upkeep.subscriptions"],
-        row["bytes_for.upkeep"] / (len(run.network.ids) * run.now),
+        row["bytes_for.upkeep"] / (len(run.network.ids) * (run.now - run.scenario.warmup_s)),
     )

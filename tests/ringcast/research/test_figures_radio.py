@@ -281,7 +281,7 @@ def test_the_six_claims_about_psvr2_are_confirmed_by_good_results_and_rejected_b
     assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 4 + ["finding"] * 2
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
     a_tenth_more = cells_of_psvr2(0.02, 5.0, 2.75)
-    assert [v.verdict for v in psvr2._verdicts(a_tenth_more)][4:] == ["differs", "finding"]
+    assert [v.verdict for v in psvr2._verdicts(a_tenth_more)][4:] == ["differs", "differs"]
 
 
 def cells_11(small: float, large: float, during: float) -> list[Cell]:

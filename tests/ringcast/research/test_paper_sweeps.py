@@ -74,8 +74,6 @@ def test_the_prepared_fig_8_has_the_first_runs_of_two_settings_of_the_published_
     settings = product(plan.sides, (psvr_8_claims.FAST, psvr_8_claims.SLOW), ("PSVR", "Shen"))
     for point, (side, setting, name) in zip(range(grid.points), settings, strict=True):
         changes = psvr_8.SETTINGS[setting][name] | {"topology.side_m": side, "seed": psvr_8.FIRST_SEED}
-        # A warm-up changes no run. It keeps the start-up out of the sweep's control overhead.
-        changes["warmup_s"] = psvr_8.document(plan)["workload"]["start_s"]
         published = load_scenario(varied(psvr_8.document(plan), changes))
         assert load_scenario(grid.document(point * grid.repetitions)) == published
 

@@ -19,7 +19,8 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder
 from ringcast.research import lora_comparison as lora
 from ringcast.research import system_sweeps
-from ringcast.research.figures import systems, systems_claims, systems_plot
+from ringcast.research.common_scenario import BASE
+from ringcast.research.figures import psvr_8, systems, systems_claims, systems_plot
 from ringcast.research.figures.result import standings_by_delivery
 from ringcast.research.figures.systems_runs import COLUMNS, Point, Runs, has_access_links, points, sweep
 from ringcast.research.system_sweeps import (
@@ -80,8 +81,9 @@ def test_the_root_failure_sweep_kills_the_actual_root_or_rendezvous_node_of_each
 
 def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding():
     def rows(upkeep_per_s, each):
+        # Bytes count for the 10 s after the warm-up.
         return [
-            {"bytes_for.upkeep": 10 * u, "end_s": 10, "bytes_for.publications": 2 * b, "publications": 2}
+            {"bytes_for.upkeep": 10 * u, "end_s": 90, "bytes_for.publications": 2 * b, "publications": 2}
             for u, b in zip(upkeep_per_s, each, strict=True)
         ]
 
@@ -268,33 +270,13 @@ def test_link_selection_gives_the_rings_the_deliveries_of_perfect_links(system):
     assert mean(system, "delivered", FILTERED) == pytest.approx(mean(system, "delivered"), abs=2)
 
 
-@pytest.mark.long
-def test_a_warm_up_changes_the_control_overhead_and_the_break_even_rates_as_the_manual_says():
-    grid, overhead, changes = sweep(FIRST), {}, []
-    for point, number in points(FIRST).items():
-        if point.system not in ("psvr", "psvr2", "shen", "single-tree", "flooding", "mft"):
-            continue
-        runs = (grid.run(number * 30 + k) | {"warmup_s": 80} for k in range(30))
-        rows = [play_one(grid.base, run, "compiled", judged=False) for run in runs]
-        per_s = overhead[point[1:3]] = fmean(row["bytes_for.upkeep"] / (row["end_s"] - 80) for row in rows)
-        changes.append(abs(per_s / 36 / mean(point.system, "upkeep", variant=point.variant) - 1))
-    assert f"changes by up to {100 * max(changes):.1f} %" in PAGE
-    cost = {(name, variant): mean(name, "publication", variant=variant) for name, variant in overhead}
-    psvr2, tree = ("psvr2", "default"), ("single-tree", "tuned")
-    for x in (psvr2, tree, ("shen", "tuned"), ("psvr", "tuned"), ("mft", "default")):
-        rate = overhead[x] / (cost["flooding", "default"] - cost[x])
-        assert round(rate, 1) == round(mean(x[0], "break_even_bare", variant=x[1]), 1)
-    rate = (overhead[tree] - overhead[psvr2]) / (cost[psvr2] - cost[tree])
-    assert f"or {rate:.1f} [without the start-up]" in PAGE
-
-
 def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_psvr2():
     extra, saved = (
         mean("single-tree", metric, variant="tuned") - mean("psvr2", metric)
         for metric in ("upkeep", "publication")
     )
     assert f"fewer bytes than PSVR 2 above {36 * extra / -saved:.1f} publications" in PAGE
-    assert mean("single-tree", "break_even", variant="tuned") < 1 < mean("psvr2", "break_even")
+    assert mean("psvr2", "break_even") < mean("single-tree", "break_even", variant="tuned") < 1
 
 
 @pytest.mark.parametrize("tree", ["single-tree", "shen"])
@@ -329,13 +311,18 @@ def test_the_comparisons_delivery_percentage_does_not_count_buffered_deliveries_
 
 
 def test_total_bytes_grow_linearly_with_the_publication_rate_except_for_aodv_and_mpl():
-    off = set()
+    off = dict.fromkeys(SYSTEMS, 0.0)
     for system, rate in product(SYSTEMS, RATES_PER_S):
         per_s = mean("flooding", "publications_per_s", RATES, rate=rate)
         line = mean(system, "upkeep") + per_s * mean(system, "publication") / 36
-        if mean(system, "total", RATES, rate=rate) != pytest.approx(line, rel=0.04):
-            off.add(system)
-    assert off == {"aodv", "mpl"}
+        off[system] = max(off[system], abs(mean(system, "total", RATES, rate=rate) / line - 1))
+    assert min(off.pop("aodv"), off.pop("mpl")) > 0.4
+    assert f"are within {100 * max(off.values()):.1f} % of this model, except for AODV and MPL" in PAGE
+
+
+def test_every_comparison_leaves_the_start_up_out_of_its_costs():
+    for scenario in (BASE, psvr_8.document(psvr_8.PLANS["full"]), *(sweep(file).base for file in SETTINGS)):
+        assert scenario["warmup_s"] == scenario["workload"]["start_s"]
 
 
 ON_LORA = {
