@@ -46,6 +46,9 @@ const ONLY_LOOPBACK = {
 /** Playwright lets a file do more than a visitor's Firefox does. */
 const AS_INSTALLED = { 'security.fileuri.strict_origin_policy': true }
 
+/** Without a display, Firefox reports no pointing device, and the web UI asks for taps. 6 means "fine, and can hover". */
+const WITH_MOUSE = { 'ui.primaryPointerCapabilities': 6, 'ui.allPointerCapabilities': 6 }
+
 export default defineConfig<object, PerWorker>({
   ...chromium,
   outputDir: '../test-results/firefox',
@@ -58,7 +61,7 @@ export default defineConfig<object, PerWorker>({
     channel: 'moz-firefox',
     launchOptions: {
       executablePath,
-      firefoxUserPrefs: { ...NO_SERVICES, ...ONLY_LOOPBACK, ...AS_INSTALLED },
+      firefoxUserPrefs: { ...NO_SERVICES, ...ONLY_LOOPBACK, ...AS_INSTALLED, ...WITH_MOUSE },
       // Without this, a released Firefox ignores `services.settings.server`.
       env: { ...process.env, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' },
     },
