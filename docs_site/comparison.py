@@ -11,6 +11,7 @@ from ringcast.research import battery_comparison as battery
 from ringcast.research import lora_comparison as lora
 from ringcast.research.figures.systems_runs import (
     COLUMNS,
+    REACTIVE,
     Point,
     has_access_links,
     points,
@@ -88,7 +89,7 @@ def _rates(cells: Cells, live: bool) -> str:
         per_s = float(cells[Point(RATES, "flooding", DEFAULT, rate), "publications_per_s"]["mean"])
         columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} publications/s", *[_RUNS] * live]
     for point in points(FIRST):
-        never = "–" if point.system == "flooding" else "never"
+        never = "–" if point.system in ("flooding", *REACTIVE) else "never"
         row = [_name(point, cells), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]
         for checked in (point._replace(file=RATES, rate_per_s=rate) for rate in RATES_PER_S):
             row.append(_text(cells.get((checked, "total")), 0))

@@ -246,8 +246,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 "docs/psvr2.md",
                 f"control transmissions per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
                 finding(all(a.mean <= b.mean for a, b in zip(psvr2, shen, strict=True))),
-                "The finding holds for the means at every density. It fails if Shen's protocol sends its "
-                f"tables every 4 s, which needs only {means(slow_shen)} transmissions.",
+                "The finding holds for the means at every density. With tables every 4 s, Shen's protocol "
+                f"needs only {means(slow_shen)} transmissions.",
                 whose="own",
             )
         )

@@ -15,7 +15,7 @@ from engine.sweeps.rows import Rows
 from ringcast.research.figures import systems_claims, systems_plot
 from ringcast.research.figures.parallel import map_calls
 from ringcast.research.figures.result import Cell, FigureResult, cell
-from ringcast.research.figures.systems_runs import REACH, Point, Runs, points, sweep
+from ringcast.research.figures.systems_runs import REACH, REACTIVE, Point, Runs, points, sweep
 from ringcast.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from ringcast.research.tuning import SYSTEMS
 
@@ -77,7 +77,7 @@ def _cells(runs: Runs) -> Iterator[Cell]:
 def _break_even(runs: Runs) -> Iterator[Cell]:
     """Yield the publication rates from which each protocol is cheaper than flooding with the same tuning."""
     files = FIRST, LARGE, DENSE, WEAK, FILTERED
-    for point in (p for p in runs.rows if p.file in files and p.system != "flooding"):
+    for point in (p for p in runs.rows if p.file in files and p.system not in ("flooding", *REACTIVE)):
         # "break_even_bare" compares with a flooding whose own control messages are not counted.
         for metric, hellos in (("break_even", True), ("break_even_bare", False)):
             if sample := runs.break_even(point, hellos=hellos):

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from engine.run.measure.reach import Standing
 from ringcast.research.figures.evidence import all_of, judge, less
 from ringcast.research.figures.result import OPEN, Cell, Verdict, cell
-from ringcast.research.figures.systems_runs import COLUMNS, REACH, Point, Runs, standings_in
+from ringcast.research.figures.systems_runs import COLUMNS, REACH, REACTIVE, Point, Runs, standings_in
 from ringcast.research.system_sweeps import (
     ALL_WALK,
     CLIENTS_WALK,
@@ -29,8 +29,6 @@ PAIRED = (
     "claimed side of 0, and the protocol reaches enough subscribers to win."
 )
 LINE_WITHIN = 0.05
-REACTIVE = ("mpl", "aodv")
-"""Publications cause their control messages, so they have no fixed control overhead."""
 
 
 class Better(NamedTuple):

@@ -9,7 +9,14 @@ from matplotlib.figure import Figure
 
 from engine.registry import PROTOCOLS
 from ringcast.research.figures.result import Cell
-from ringcast.research.figures.systems_runs import COLUMNS, VARIANTS, Point, has_access_links, standings_in
+from ringcast.research.figures.systems_runs import (
+    COLUMNS,
+    REACTIVE,
+    VARIANTS,
+    Point,
+    has_access_links,
+    standings_in,
+)
 from ringcast.research.plots import GREY, style_axes
 from ringcast.research.system_sweeps import (
     ALL_WALK,
@@ -248,6 +255,8 @@ def _rates(part: Any, cells: _Cells) -> None:
 
 def _break_even(cells: _Cells, system: str) -> str:
     """Return a caption with the publication rates above which the protocol sends fewer bytes than flooding."""
+    if system in REACTIVE:
+        return "no fixed overhead"
 
     def rate(variant: str) -> str:
         c = cells.get(system, "break_even", FIRST, variant)

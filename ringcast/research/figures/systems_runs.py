@@ -14,12 +14,13 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
 from ringcast.research.figures.result import standings_by_delivery
 from ringcast.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
-from ringcast.research.tuning import WARMUP_S
 lazy from backend.jobs import parquet, results  # pyarrow is optional, and simulating does not need it
 
 VARIANTS = (DEFAULT, TUNED_VARIANT)
 REACH = "reach"
 """The metric that decides which protocols may win: the share of all subscribers that were reached, in per cent."""
+REACTIVE = ("mpl", "aodv")
+"""Publications cause their control messages, so they have no fixed control overhead, and no break-even rate."""
 STORM = "floods without end"
 """A run with this error is a result: it has no values, so its cells count fewer runs."""
 
@@ -49,7 +50,7 @@ def _scaled(name: str, factor: float) -> Callable[[Row], float | None]:
 
 def _measured_s(row: Row) -> float:
     """Return the time in which a run's bytes and publications were counted."""
-    return float(row["end_s"] - WARMUP_S)
+    return float(row["end_s"] - row["warmup_s"])
 
 
 def _a_node_a_second(name: str) -> Callable[[Row], float]:
@@ -120,17 +121,18 @@ class Runs:
         self.rows: dict[Point, list[Row]] = {}
 
     def add(self, file: str, rows: Iterable[Mapping[str, object]]) -> None:
-        """Store the result rows of the sweep `file` by sweep point, each with the number of nodes added.
+        """Store the result rows of the sweep `file` by sweep point, each with its number of nodes and its warm-up.
 
         The rows must be in the order of their runs. Raises RuntimeError for a run that failed, except by a message storm.
         """
         by_number: dict[object, Point] = {number: point for point, number in points(file).items()}
-        nodes = load_scenario(sweep(file).base).network(drawn=False).n
+        scenario = load_scenario(sweep(file).base)
+        common = {"nodes": scenario.network(drawn=False).n, "warmup_s": scenario.warmup_s}
         for row in rows:
             point = by_number[row["point"]]
             if row["error"] and STORM not in str(row["error"]):
                 raise RuntimeError(f"{point}: {row['error']}")
-            self.rows.setdefault(point, []).append({**row, "nodes": nodes})
+            self.rows.setdefault(point, []).append({**row, **common})
 
     def read(self, file: str, folder: Folder) -> None:
         """Take the results of `ringcast sweep`. Raises ScenarioError unless they are all those of this sweep."""

@@ -280,8 +280,8 @@ def test_the_six_claims_about_psvr2_are_confirmed_by_good_results_and_rejected_b
     good, bad = cells_of_psvr2(0.02, 5.0, 2.4), cells_of_psvr2(0.1, 15.0, 2.9)
     assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 4 + ["finding"] * 2
     assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
-    a_tenth_more = cells_of_psvr2(0.02, 5.0, 2.75)
-    assert [v.verdict for v in psvr2._verdicts(a_tenth_more)][4:] == ["differs", "differs"]
+    slightly_more = cells_of_psvr2(0.02, 5.0, 2.51)
+    assert [v.verdict for v in psvr2._verdicts(slightly_more)][4:] == ["differs", "differs"]
 
 
 def cells_11(small: float, large: float, during: float) -> list[Cell]:

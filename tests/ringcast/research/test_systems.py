@@ -81,9 +81,9 @@ def test_the_root_failure_sweep_kills_the_actual_root_or_rendezvous_node_of_each
 
 def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding():
     def rows(upkeep_per_s, each):
-        # Bytes count for the 10 s after the warm-up.
+        times = {"warmup_s": 30, "end_s": 40}
         return [
-            {"bytes_for.upkeep": 10 * u, "end_s": 90, "bytes_for.publications": 2 * b, "publications": 2}
+            {"bytes_for.upkeep": 10 * u, "bytes_for.publications": 2 * b, "publications": 2, **times}
             for u, b in zip(upkeep_per_s, each, strict=True)
         ]
 
@@ -117,7 +117,7 @@ def test_a_cheap_protocol_wins_a_claim_only_if_it_delivers_enough(ratio, reach, 
         costs = (
             "bytes_for.upkeep bytes_for.publications delay_s memory.structure memory.subscriptions healed_s"
         )
-        counts = {"delivery_ratio": delivery_ratio, "nodes": 1, "end_s": 1, "publications": 1}
+        counts = {"delivery_ratio": delivery_ratio, "nodes": 1, "warmup_s": 0, "end_s": 1, "publications": 1}
         counts |= {"received": received, "subscribed": 1, "expected": received / delivery_ratio}
         return [dict.fromkeys(costs.split(), cost) | counts] * 2
 
@@ -276,7 +276,7 @@ def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_
         for metric in ("upkeep", "publication")
     )
     assert f"fewer bytes than PSVR 2 above {36 * extra / -saved:.1f} publications" in PAGE
-    assert mean("psvr2", "break_even") < mean("single-tree", "break_even", variant="tuned") < 1
+    assert mean("psvr2", "break_even") < mean("psvr2", "break_even_bare"), "the plot shows lower rates"
 
 
 @pytest.mark.parametrize("tree", ["single-tree", "shen"])
@@ -318,6 +318,14 @@ def test_total_bytes_grow_linearly_with_the_publication_rate_except_for_aodv_and
         off[system] = max(off[system], abs(mean(system, "total", RATES, rate=rate) / line - 1))
     assert min(off.pop("aodv"), off.pop("mpl")) > 0.4
     assert f"are within {100 * max(off.values()):.1f} % of this model, except for AODV and MPL" in PAGE
+
+
+def test_protocols_without_a_fixed_overhead_get_no_break_even_rate():
+    runs = Runs()
+    row = {"bytes_for.upkeep": 0, "warmup_s": 0, "end_s": 1, "publications": 1}
+    for system, cost in {"flooding": 50, "aodv": 20, "mpl": 20, "shen": 20}.items():
+        runs.rows[Point(FIRST, system, "default")] = [row | {"bytes_for.publications": cost}] * 2
+    assert {c.series for c in systems._break_even(runs)} == {"shen"}
 
 
 def test_every_comparison_leaves_the_start_up_out_of_its_costs():
