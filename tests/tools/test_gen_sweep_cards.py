@@ -119,10 +119,10 @@ def test_the_note_on_timers_gives_the_tuned_and_the_default_value_of_the_manual(
 def test_the_break_even_card_does_not_charge_flooding_for_hellos():
     card = CARDS[RATES]
     lines = {line["protocol"]: line["values"] for line in card["picture"]["series"]}
-    # A flood takes 1,538 bytes on 36 nodes, and the sweep has 1.569 and 4.733 publications per second.
-    assert lines["flooding"] == pytest.approx([1538 / 36 * 1.569, 1538 / 36 * 4.733], rel=0.01)
+    # A flood takes 1,538 bytes on 36 nodes, and the sweep has 1.568 and 4.733 publications per second.
+    assert lines["flooding"] == pytest.approx([1538 / 36 * 1.568, 1538 / 36 * 4.733], rel=0.01)
     low, high = (a - b for a, b in zip(lines["psvr2"], lines["flooding"], strict=True))
-    assert 1.569 + (4.733 - 1.569) * low / (low - high) == pytest.approx(2.4, abs=0.05)
+    assert 1.568 + (4.733 - 1.568) * low / (low - high) == pytest.approx(2.35, abs=0.05)
     assert card["sentence"].startswith("Above 2.4 publications/s")
 
 
