@@ -276,6 +276,7 @@ def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_
         for metric in ("upkeep", "publication")
     )
     assert f"fewer bytes than PSVR 2 above {36 * extra / -saved:.1f} publications" in PAGE
+    assert mean("psvr2", "break_even") < mean("single-tree", "break_even", variant="tuned") < 1
     assert mean("psvr2", "break_even") < mean("psvr2", "break_even_bare"), "the plot shows lower rates"
 
 
@@ -317,6 +318,8 @@ def test_total_bytes_grow_linearly_with_the_publication_rate_except_for_aodv_and
         line = mean(system, "upkeep") + per_s * mean(system, "publication") / 36
         off[system] = max(off[system], abs(mean(system, "total", RATES, rate=rate) / line - 1))
     assert min(off.pop("aodv"), off.pop("mpl")) > 0.4
+    assert {system for system, error in off.items() if error > 0.04} == {"ringps"}
+    assert off["ringps"] == pytest.approx(0.049, abs=0.0005)
     assert f"are within {100 * max(off.values()):.1f} % of this model, except for AODV and MPL" in PAGE
 
 
