@@ -46,7 +46,7 @@ const ONLY_LOOPBACK = {
 /** Playwright lets a file do more than a visitor's Firefox does. */
 const AS_INSTALLED = { 'security.fileuri.strict_origin_policy': true }
 
-/** Without a display, Firefox reports no pointing device, and the web UI asks for taps. 6 means "fine, and can hover". */
+/** Headless Firefox reports no mouse, so the web UI would say "Tap". 6 sets the flags for "fine pointer" and "hover". */
 const WITH_MOUSE = { 'ui.primaryPointerCapabilities': 6, 'ui.allPointerCapabilities': 6 }
 
 export default defineConfig<object, PerWorker>({
